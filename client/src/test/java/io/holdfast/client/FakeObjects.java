@@ -141,8 +141,7 @@ final class FakeObjects implements AutoCloseable {
             case QUEUE -> waits.queue(session, command);
             // Unlimited permits, because the tests check only what the client records.
             case SEMAPHORE -> acknowledge(session, command);
-            case LIST, NAMESPACE, ARRAY, CREATE, DROP, REFUSED, OPERATION_NOT_SET ->
-                cluster.violations.add("not for clients, or not here: " + command);
+            default -> cluster.violations.add("not for clients, or not here: " + command);
         }
     }
 
@@ -445,8 +444,7 @@ final class FakeObjects implements AutoCloseable {
                 answer.setValue(ValueAnswer.newBuilder()
                         .setValue(byId.get(query.getValue().getObject()).value));
             case DICT -> answer.setDict(dictAnswer(query.getDict()));
-            case QUEUE, LIST, NAMESPACE, ARRAY -> cluster.violations.add("not here: " + query);
-            case OPEN_CURSOR, CLOSE_CURSOR, QUESTION_NOT_SET -> cluster.violations.add("empty: " + query);
+            default -> cluster.violations.add("not here: " + query);
         }
         return answer.build();
     }
@@ -492,7 +490,7 @@ final class FakeObjects implements AutoCloseable {
             answer.setRefused(Refusal.newBuilder().setCode(RefusalCode.NO_SUCH_OBJECT));
             return;
         }
-        Inspection.Builder told = Inspection.newBuilder()
+        Inspection.Builder inspection = Inspection.newBuilder()
                 .setObject(thing.id)
                 .setName(thing.name)
                 .setKind(kindOf(thing))
@@ -506,44 +504,30 @@ final class FakeObjects implements AutoCloseable {
                     lock.setHolder(owner(thing.holder));
                 }
                 lock.getWaitersBuilder().setTotal(thing.waiters.size());
-                told.setLock(lock);
+                inspection.setLock(lock);
             }
-            case EVENT -> told.getEventBuilder().setSet(thing.set);
-            case VALUE -> told.setValue(ValueInspection.newBuilder().setValue(thing.value));
-            case DICT -> told.getDictBuilder().setSize(thing.entries.size());
+            case EVENT -> inspection.getEventBuilder().setSet(thing.set);
+            case VALUE -> inspection.setValue(ValueInspection.newBuilder().setValue(thing.value));
+            case DICT -> inspection.getDictBuilder().setSize(thing.entries.size());
             case CONDITION ->
-                told.getConditionBuilder()
+                inspection
+                        .getConditionBuilder()
                         .setLock(thing.parameters.getCondition().getLock())
                         .getWaitersBuilder()
                         .setTotal(thing.waiters.size());
             case BARRIER ->
-                told.getBarrierBuilder()
+                inspection
+                        .getBarrierBuilder()
                         .setBroken(thing.set)
                         .getWaitersBuilder()
                         .setTotal(thing.waiters.size());
-            case RLOCK, SEMAPHORE, QUEUE, LIST, NAMESPACE, ARRAY ->
-                cluster.violations.add("not here: " + thing.parameters);
-            case KIND_NOT_SET -> cluster.violations.add("no kind");
+            default -> cluster.violations.add("not here: " + thing.parameters);
         }
-        answer.setInspection(told);
+        answer.setInspection(inspection);
     }
 
     private static Kind kindOf(Thing thing) {
-        return switch (thing.parameters.getKindCase()) {
-            case LOCK -> Kind.KIND_LOCK;
-            case EVENT -> Kind.KIND_EVENT;
-            case VALUE -> Kind.KIND_VALUE;
-            case DICT -> Kind.KIND_DICT;
-            case RLOCK -> Kind.KIND_RLOCK;
-            case SEMAPHORE -> Kind.KIND_SEMAPHORE;
-            case CONDITION -> Kind.KIND_CONDITION;
-            case BARRIER -> Kind.KIND_BARRIER;
-            case QUEUE -> Kind.KIND_QUEUE;
-            case LIST -> Kind.KIND_LIST;
-            case NAMESPACE -> Kind.KIND_NAMESPACE;
-            case ARRAY -> Kind.KIND_ARRAY;
-            case KIND_NOT_SET -> Kind.KIND_UNSPECIFIED;
-        };
+        return Kind.valueOf("KIND_" + thing.parameters.getKindCase());
     }
 
     private static Owner owner(FakeCluster.Session session) {

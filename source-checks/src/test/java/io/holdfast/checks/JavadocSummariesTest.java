@@ -11,10 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JavadocSummariesTest {
     @Test
     void noFile_hasASummaryThatIsAFragment() {
-        PendingFiles.check(
-                "a Javadoc summary begins with a verb (\"Returns the …\") or a noun (\"Upper bound on …\")",
-                "javadoc-summaries-pending.txt",
-                SourceTree.violations(".java", (path, source) -> JavadocSummaries.fragments(source)));
+        assertThat(SourceTree.violations(".java", (path, source) -> JavadocSummaries.fragments(source)))
+                .as("summaries that begin neither with a verb (\"Returns the …\") nor a noun (\"Upper bound on …\")")
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -5,38 +5,15 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.DropHandle;
 import io.holdfast.protocol.v1.Guard;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
-import io.holdfast.statemachine.array.ArrayDsl;
-import io.holdfast.statemachine.barrier.BarrierDsl;
-import io.holdfast.statemachine.dict.DictDsl;
-import io.holdfast.statemachine.event.EventDsl;
-import io.holdfast.statemachine.list.ListDsl;
-import io.holdfast.statemachine.lock.ConditionDsl;
-import io.holdfast.statemachine.lock.LockDsl;
-import io.holdfast.statemachine.lock.RLockDsl;
-import io.holdfast.statemachine.namespace.NamespaceDsl;
-import io.holdfast.statemachine.queue.QueueDsl;
-import io.holdfast.statemachine.semaphore.SemaphoreDsl;
-import io.holdfast.statemachine.value.ValueDsl;
 import java.util.List;
 import java.util.Map;
 
 /** Commands and replies of all kinds, as the lines of a script write them. */
 final class KindDsls {
-    private static final Map<String, KindDsl> WORDS = Map.ofEntries(
-            Map.entry("lock", new LockDsl()),
-            Map.entry("rlock", new RLockDsl()),
-            Map.entry("condition", new ConditionDsl()),
-            Map.entry("semaphore", new SemaphoreDsl()),
-            Map.entry("barrier", new BarrierDsl()),
-            Map.entry("event", new EventDsl()),
-            Map.entry("value", new ValueDsl()),
-            Map.entry("dict", new DictDsl()),
-            Map.entry("queue", new QueueDsl()),
-            Map.entry("list", new ListDsl()),
-            Map.entry("namespace", new NamespaceDsl()),
-            Map.entry("array", new ArrayDsl()));
+    private static final Map<Kind, KindDsl> ALL = KindClasses.find("Dsl", KindDsl.class);
 
     private KindDsls() {}
 
@@ -62,14 +39,13 @@ final class KindDsls {
             case "cancel" -> Script.cancelling(Long.parseLong(rest.get(0)));
             default -> {
                 String[] verb = words.get(0).split("\\.", 2);
-                yield WORDS.get(verb[0])
-                        .command(script, verb[1], script.object(rest.get(0)), rest.subList(1, rest.size()));
+                yield of(verb[0]).command(script, verb[1], script.object(rest.get(0)), rest.subList(1, rest.size()));
             }
         };
     }
 
     private static Parameters parameters(Script script, List<String> words) {
-        return WORDS.get(words.get(1)).parameters(script, words.subList(2, words.size()));
+        return of(words.get(1)).parameters(script, words.subList(2, words.size()));
     }
 
     private static List<String> until(List<String> words, String option) {
@@ -92,6 +68,10 @@ final class KindDsls {
 
     /** Returns the text of a reply that only one kind has. */
     static String reply(Script script, String kind, Reply reply) {
-        return WORDS.get(kind).reply(script, reply);
+        return of(kind).reply(script, reply);
+    }
+
+    private static KindDsl of(String kind) {
+        return ALL.get(KindClasses.kind(kind));
     }
 }

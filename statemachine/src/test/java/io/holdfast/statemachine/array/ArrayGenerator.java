@@ -10,6 +10,8 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Slice;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -31,6 +33,11 @@ public final class ArrayGenerator implements KindGenerator {
             TestValues.value("18446744073709551615"),
             TestValues.value("9223372036854775807"),
             TestValues.value("?"));
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.ARRAYS, Tables.ARRAY_CHUNKS);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

@@ -9,6 +9,8 @@ import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -32,6 +34,16 @@ public final class DictGenerator implements KindGenerator {
 
     private static final List<Value> BAD_KEYS = List.of(
             TestValues.value("nan"), TestValues.value("?"), TestValues.value("codec!x"), TestValues.value("[nan]"));
+
+    @Override
+    public int weight() {
+        return 3;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.DICTS);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

@@ -4,6 +4,8 @@ package io.holdfast.statemachine.event;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -13,6 +15,16 @@ import java.util.List;
 
 /** Generates events and their commands. */
 public final class EventGenerator implements KindGenerator {
+    @Override
+    public int crowdWeight() {
+        return 1;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.EVENTS);
+    }
+
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {
         return EventDsl.PARAMETERS;

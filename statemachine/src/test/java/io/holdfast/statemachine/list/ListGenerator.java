@@ -8,6 +8,8 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Slice;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -28,6 +30,16 @@ public final class ListGenerator implements KindGenerator {
                     "0", "1", "2", "7", "-3", "1.0", "'a'", "'1'", "null", "true", "{'a':1,'b':2}", "{'b':2,'a':1}")
             .map(TestValues::value)
             .toList();
+
+    @Override
+    public int weight() {
+        return 3;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.LISTS);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

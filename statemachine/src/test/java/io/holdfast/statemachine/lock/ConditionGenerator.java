@@ -5,6 +5,8 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -15,6 +17,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Generates conditions and their commands. */
 public final class ConditionGenerator implements KindGenerator {
+    @Override
+    public int weight() {
+        return 2;
+    }
+
+    @Override
+    public int crowdWeight() {
+        return 1;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.CONDITIONS);
+    }
+
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {
         List<Long> locks = world.objects().stream()

@@ -8,6 +8,8 @@ import io.holdfast.protocol.v1.OnDeadlock;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -17,6 +19,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Generates locks and their commands. */
 public final class LockGenerator implements KindGenerator {
+    @Override
+    public int weight() {
+        return 3;
+    }
+
+    @Override
+    public int crowdWeight() {
+        return 1;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.LOCKS);
+    }
+
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {
         LockParameters.Builder lock = LockParameters.newBuilder();

@@ -5,13 +5,26 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.OnDeadlock;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RLockParameters;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
+import java.util.List;
 
 /** Generates RLocks and their commands. */
 public final class RLockGenerator implements KindGenerator {
+    @Override
+    public int weight() {
+        return 3;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.LOCKS);
+    }
+
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {
         RLockParameters.Builder lock = RLockParameters.newBuilder();

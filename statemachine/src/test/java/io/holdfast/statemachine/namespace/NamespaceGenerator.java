@@ -7,6 +7,8 @@ import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -19,6 +21,11 @@ public final class NamespaceGenerator implements KindGenerator {
     private static final List<String> NAMES = List.of("x", "B", "\u00e9", "a", "ab", "\ud83d\ude00", "\uffee");
 
     private static final List<String> BAD_NAMES = List.of("", "_x", "_", "y".repeat(513));
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.NAMESPACES);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

@@ -9,6 +9,8 @@ import io.holdfast.protocol.v1.QueueParameters;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -27,6 +29,21 @@ public final class QueueGenerator implements KindGenerator {
     private static final Value LARGE = TestValues.text("large ".repeat(800));
 
     private static final List<Long> MAXSIZES = List.of(-1L, 0L, 1L, 2L, 2L, 3L, 3L);
+
+    @Override
+    public int weight() {
+        return 3;
+    }
+
+    @Override
+    public int crowdWeight() {
+        return 2;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.QUEUES, Tables.QUEUE_CONSUMERS);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

@@ -6,6 +6,8 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -19,6 +21,21 @@ import org.jspecify.annotations.Nullable;
 public final class SemaphoreGenerator implements KindGenerator {
     private static final long MOST = Integer.MAX_VALUE;
     private static final List<Long> ODD_PERMITS = List.of(0L, -1L, MOST, MOST + 1);
+
+    @Override
+    public int weight() {
+        return 2;
+    }
+
+    @Override
+    public int crowdWeight() {
+        return 1;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.SEMAPHORES, Tables.SEMAPHORE_HOLDERS);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

@@ -7,6 +7,8 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -27,6 +29,16 @@ public final class ValueGenerator implements KindGenerator {
             TestValues.value("-9223372036854775808"),
             TestValues.value("1" + "0".repeat(400)),
             TestValues.value("?"));
+
+    @Override
+    public int weight() {
+        return 2;
+    }
+
+    @Override
+    public List<Table<?>> objectTables() {
+        return List.of(Tables.VALUES);
+    }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {

@@ -4,12 +4,28 @@ package io.holdfast.statemachine.world;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.store.Table;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Generates random objects, commands and queries of one kind for a world. Each kind has one in its package. */
 public interface KindGenerator {
+    /** Returns the share of the commands that go to this kind, relative to other kinds; 1 to 3. */
+    default int weight() {
+        return 1;
+    }
+
+    /** Returns the share of the {@linkplain #crowd crowds} that wait for this kind; 0 for no crowds. */
+    default int crowdWeight() {
+        return 0;
+    }
+
+    /**
+     * Returns the tables whose keys begin with the id of an object. A change in them triggers a check of the object.
+     */
+    List<Table<?>> objectTables();
+
     /** Returns random parameters to open an object with, out of a few. */
     Parameters parameters(SeededRandom random, WorldModel world);
 

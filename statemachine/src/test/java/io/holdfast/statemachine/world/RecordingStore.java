@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Store on the heap that records which sessions and objects have changed rows. */
@@ -26,23 +27,10 @@ final class RecordingStore implements Store {
     private static final int ENDS = prefixes(Tables.SESSION_ENDS.key(0)).get(0);
     private static final int SERVED = prefixes(Tables.SERVED.key(0)).get(0);
     private static final int TIMERS = prefixes(Tables.TIMERS.key(0)).get(0);
-    private static final List<Integer> OBJECT_TABLES = prefixes(
-            Tables.OBJECTS.key(0),
-            Tables.WAITERS.key(0),
-            Tables.LOCKS.key(0),
-            Tables.EVENTS.key(0),
-            Tables.VALUES.key(0),
-            Tables.DICTS.key(0),
-            Tables.SEMAPHORES.key(0),
-            Tables.SEMAPHORE_HOLDERS.key(0),
-            Tables.CONDITIONS.key(0),
-            Tables.BARRIERS.key(0),
-            Tables.QUEUES.key(0),
-            Tables.QUEUE_CONSUMERS.key(0),
-            Tables.LISTS.key(0),
-            Tables.NAMESPACES.key(0),
-            Tables.ARRAYS.key(0),
-            Tables.ARRAY_CHUNKS.key(0));
+    private static final List<Integer> OBJECT_TABLES =
+            prefixes(Stream.concat(Stream.of(Tables.OBJECTS, Tables.WAITERS), KindGenerators.objectTables())
+                    .map(table -> table.key(0))
+                    .toArray(Key[]::new));
 
     final MemoryStore rows;
     final TreeSet<Long> touchedSessions = new TreeSet<>();

@@ -34,14 +34,6 @@ final class TrafficGenerator {
     private static final int UNANSWERED = 7;
     private static final int NAMES_A_KIND = 3;
     private static final int MOST_AT_ONCE = 60;
-    private static final List<Kind> AWAITED = List.of(
-            Kind.KIND_EVENT,
-            Kind.KIND_SEMAPHORE,
-            Kind.KIND_BARRIER,
-            Kind.KIND_QUEUE,
-            Kind.KIND_QUEUE,
-            Kind.KIND_LOCK,
-            Kind.KIND_CONDITION);
     private static final List<Integer> WORK = List.of(0, 1, 1, 40, 120, 400);
 
     private final SeededRandom random;
@@ -210,7 +202,7 @@ final class TrafficGenerator {
         if (random.oneIn(8)) {
             Collections.nCopies(random.between(10, MOST_AT_ONCE), creating()).forEach(each -> send(client, each));
         } else {
-            Kind kind = random.pick(AWAITED);
+            Kind kind = random.pick(KindGenerators.CROWDED);
             long object = anyObject(kind);
             KindGenerators.of(kind).crowd(random, object, MOST_AT_ONCE, world).forEach(each -> send(client, each));
             if (random.oneIn(5) && world.object(object) != null) {

@@ -3,40 +3,53 @@ package io.holdfast.contract.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.inspect.ObjectKind;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that the examples in {@code docs/objects} are those of {@link ObjectExamplesTest}. */
+/** Checks that each kind of object has a page in {@code docs/objects}, whose example runs in a contract test. */
 class DocsTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
-    private static final Path SOURCE =
-            MODULE.resolve("src/test/java/io/holdfast/contract/examples/ObjectExamplesTest.java");
+
+    static Stream<String> kinds() {
+        return Stream.of(ObjectKind.values())
+                .filter(kind -> kind != ObjectKind.UNKNOWN)
+                .map(kind -> kind.name().toLowerCase(Locale.ROOT));
+    }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "lock",
-                "rlock",
-                "condition",
-                "semaphore",
-                "event",
-                "barrier",
-                "value",
-                "dict",
-                "list",
-                "namespace",
-                "queue",
-                "array"
-            })
-    void example_isTheOneThatRuns(String object) throws IOException {
-        Path page = MODULE.resolveSibling("docs/objects/" + object + ".md");
+    @MethodSource("kinds")
+    void readme_linksToThePage(String kind) {
+        assertThat(MODULE.resolveSibling("README.md"))
+                .content(StandardCharsets.UTF_8)
+                .contains("(docs/objects/" + kind + ".md)");
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void example_isTheOneThatRuns(String kind) throws IOException {
+        Path page = MODULE.resolveSibling("docs/objects/" + kind + ".md");
         String shown = between(Files.readAllLines(page), "```java", "```");
-        String runs = between(Files.readAllLines(SOURCE), "// example: " + object, "// end");
+        String runs = between(linesOfAllTests(), "// example: " + kind, "// end");
         assertThat(shown).isEqualTo(runs);
+    }
+
+    private static List<String> linesOfAllTests() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(MODULE.resolve("src/test/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return lines;
     }
 
     /** Returns the lines between two marks, without their common indentation. */

@@ -3,21 +3,12 @@ package io.holdfast.chaos.heap.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.array.SharedArray;
-import io.holdfast.client.barrier.SharedBarrier;
-import io.holdfast.client.dict.SharedDict;
-import io.holdfast.client.event.SharedEvent;
-import io.holdfast.client.list.SharedList;
-import io.holdfast.client.lock.SharedCondition;
-import io.holdfast.client.lock.SharedLock;
-import io.holdfast.client.lock.SharedRLock;
-import io.holdfast.client.namespace.SharedNamespace;
-import io.holdfast.client.queue.SharedQueue;
-import io.holdfast.client.semaphore.SharedSemaphore;
-import io.holdfast.client.value.SharedValue;
+import io.holdfast.client.ObjectFactory;
+import io.holdfast.client.object.SharedObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,19 +44,12 @@ class CatalogueTest {
             Map.entry("list", Set.of("containsAll", "isEmpty", "subList")));
 
     static Stream<Arguments> kinds() {
-        return Stream.of(
-                Arguments.of("lock", SharedLock.class),
-                Arguments.of("rlock", SharedRLock.class),
-                Arguments.of("condition", SharedCondition.class),
-                Arguments.of("semaphore", SharedSemaphore.class),
-                Arguments.of("event", SharedEvent.class),
-                Arguments.of("barrier", SharedBarrier.class),
-                Arguments.of("queue", SharedQueue.class),
-                Arguments.of("value", SharedValue.class),
-                Arguments.of("dict", SharedDict.class),
-                Arguments.of("list", SharedList.class),
-                Arguments.of("namespace", SharedNamespace.class),
-                Arguments.of("array", SharedArray.class));
+        return Arrays.stream(ObjectFactory.class.getMethods())
+                .<Class<?>>map(Method::getReturnType)
+                .filter(SharedObject.class::isAssignableFrom)
+                .distinct()
+                .map(type -> Arguments.of(
+                        type.getSimpleName().substring("Shared".length()).toLowerCase(Locale.ROOT), type));
     }
 
     @ParameterizedTest
