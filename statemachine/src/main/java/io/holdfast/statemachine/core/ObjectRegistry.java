@@ -177,7 +177,7 @@ public final class ObjectRegistry {
         if (row.getKind() != kind) {
             return CommandOutcome.refused(
                     RefusalCode.OBJECT_MISMATCH,
-                    "'" + name + "' is a " + text(row.getKind()) + ", not a " + text(kind)
+                    "'" + name + "' is " + withArticle(row.getKind()) + ", not " + withArticle(kind)
                             + ". Use another name, or delete the object first.");
         }
         Parameters requested = context.machine(kind).persistentParameters(parameters);
@@ -226,8 +226,8 @@ public final class ObjectRegistry {
         if (row != null && expected != null) {
             return refusal(
                     RefusalCode.OBJECT_MISMATCH,
-                    "The " + object + " ('" + row.getName() + "') is a " + text(row.getKind()) + ", not a "
-                            + text(expected) + ".");
+                    "The " + object + " ('" + row.getName() + "') is " + withArticle(row.getKind()) + ", not "
+                            + withArticle(expected) + ".");
         }
         if (object.value() > 0 && object.value() <= context.revision()) {
             return deleted(object);
@@ -248,6 +248,11 @@ public final class ObjectRegistry {
     }
 
     /** Returns the kind as people write it: {@code lock}, {@code dict}. */
+    private static String withArticle(Kind kind) {
+        String text = text(kind);
+        return ("aeiou".indexOf(text.charAt(0)) < 0 ? "a " : "an ") + text;
+    }
+
     private static String text(Kind kind) {
         return kind.name().substring("KIND_".length()).toLowerCase(Locale.ROOT);
     }

@@ -99,7 +99,7 @@ class ObjectRegistryTest {
     void mismatch_saysWhatItIsAndWhatWasAsked() {
         script.play("a open L lock 5s | a created");
         SessionId a = script.session("a");
-        assertThat(refusal(a, "L", EventDsl.PARAMETERS).getDetail()).contains("'L' is a lock, not a event");
+        assertThat(refusal(a, "L", EventDsl.PARAMETERS).getDetail()).contains("'L' is a lock, not an event");
         assertThat(refusal(
                                 a,
                                 "L",
