@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.statemachine.core.ApplyContext;
+import io.holdfast.statemachine.core.Broadcast;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.QueryRefusals;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rules of Event: a flag that clients wait for. One command sets the flag and wakes all waiters. Each of them returns
- * true, even if the flag is cleared before its outcome is sent. If there are many waiters, later entries complete the
- * rest. A woken waiter returns true even if its wait ends for another reason meanwhile.
+ * true, even if the flag is cleared before its outcome is sent. See {@link Broadcast}.
  */
 public final class EventMachine implements KindMachine {
     /** Applies a command to an event. */
@@ -58,23 +58,14 @@ public final class EventMachine implements KindMachine {
         write(context, object, completeWoken(context, object, context.rows().require(Tables.EVENTS, key(object))));
     }
 
-    /** Completes the waiters that a set command has woken, as long as there is work left. */
     private static EventRow completeWoken(ApplyContext context, ObjectId object, EventRow event) {
-        WaitQueue waiters = event.getWaiters();
-        Waiter next = context.waiters().first(object, waiters);
-        while (next != null && isWoken(event, next)) {
-            waiters = context.waiters().grant(waiters, next, CommandOutcome.acknowledged());
-            next = context.waiters().first(object, waiters);
-            if (next != null && isWoken(event, next) && !context.mayContinue()) {
-                context.serveLater(object);
-                break;
-            }
-        }
-        return event.toBuilder().setWaiters(waiters).build();
+        return event.toBuilder()
+                .setWaiters(broadcast(event).completeWoken(context, object))
+                .build();
     }
 
-    private static boolean isWoken(EventRow event, Waiter waiter) {
-        return waiter.ticket() <= event.getWokenTo();
+    private static Broadcast broadcast(EventRow event) {
+        return new Broadcast(event.getWaiters(), event.getWokenTo());
     }
 
     private static CommandOutcome clear(ApplyContext context, ObjectId object, EventRow event) {
@@ -119,15 +110,14 @@ public final class EventMachine implements KindMachine {
     public void endWait(ApplyContext context, Waiter waiter, Waiter.End end) {
         ObjectId object = waiter.object();
         EventRow event = context.rows().require(Tables.EVENTS, key(object));
-        WaitQueue rest = isWoken(event, waiter) && end != Waiter.End.SESSION_ENDED
-                ? context.waiters().grant(event.getWaiters(), waiter, CommandOutcome.acknowledged())
-                : context.waiters().end(event.getWaiters(), waiter, end);
+        WaitQueue rest = broadcast(event).endWait(context, waiter, end);
         write(context, object, event.toBuilder().setWaiters(rest).build());
     }
 
     @Override
     public boolean cancelWait(ApplyContext context, Waiter waiter) {
-        boolean isWoken = isWoken(context.rows().require(Tables.EVENTS, key(waiter.object())), waiter);
+        boolean isWoken = broadcast(context.rows().require(Tables.EVENTS, key(waiter.object())))
+                .isWoken(waiter);
         endWait(context, waiter, Waiter.End.CANCELLED);
         return !isWoken;
     }

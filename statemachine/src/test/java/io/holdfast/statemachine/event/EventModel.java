@@ -11,28 +11,21 @@ import io.holdfast.protocol.v1.EventQuery;
 import io.holdfast.protocol.v1.EventWait;
 import io.holdfast.protocol.v1.InspectQuery;
 import io.holdfast.protocol.v1.Kind;
-import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.rows.EventRow;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
-import io.holdfast.statemachine.world.CommonReplies;
+import io.holdfast.statemachine.world.BroadcastModel;
 import io.holdfast.statemachine.world.Invariant;
-import io.holdfast.statemachine.world.ModelWait;
-import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WaitQueueRows;
 import io.holdfast.statemachine.world.WorldModel;
-import java.util.LinkedHashSet;
-import java.util.Set;
 
 /** Model of an event. */
-final class EventModel extends ObjectModel {
+final class EventModel extends BroadcastModel {
     private boolean set;
-    /** Waits that a set has ended and whose outcomes are not reported yet. */
-    private final Set<ModelWait> woken = new LinkedHashSet<>();
 
     EventModel(long id, Parameters parameters) {
         super(id, Kind.KIND_EVENT, parameters);
@@ -43,72 +36,19 @@ final class EventModel extends ObjectModel {
         switch (command.getEvent().getOperationCase()) {
             case SET -> {
                 set = true;
-                woken.addAll(queue);
-                serve(world);
+                wakeAll(world);
                 world.acknowledged();
             }
             case CLEAR -> {
                 set = false;
                 world.acknowledged();
             }
-            case WAIT -> await(world, command.getEvent().getWait());
+            case WAIT -> {
+                EventWait wait = command.getEvent().getWait();
+                await(world, set, wait.hasTimeoutNanos() ? (Long) wait.getTimeoutNanos() : null);
+            }
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
         }
-    }
-
-    private void await(WorldModel world, EventWait await) {
-        if (set) {
-            world.acknowledged();
-        } else if (await.hasTimeoutNanos() && await.getTimeoutNanos() == 0) {
-            world.timedOut();
-        } else {
-            world.park(this, 0, await.hasTimeoutNanos() ? (Long) await.getTimeoutNanos() : null);
-        }
-    }
-
-    @Override
-    public boolean isUnserved(WorldModel world) {
-        return !woken.isEmpty();
-    }
-
-    @Override
-    public void serve(WorldModel world) {
-        while (!woken.isEmpty()) {
-            ModelWait next = woken.iterator().next();
-            if (!world.isServed(next, Outcome::hasDone)) {
-                return;
-            }
-            wake(world, Invariant.NO_LOST_WAKE_UP, next);
-        }
-    }
-
-    private void wake(WorldModel world, Invariant invariant, ModelWait wait) {
-        woken.remove(wait);
-        world.unpark(wait);
-        world.done(invariant, wait.session(), wait.sequence(), CommonReplies.acknowledged());
-    }
-
-    @Override
-    public void timedOut(WorldModel world, ModelWait wait) {
-        if (woken.contains(wait)) {
-            wake(world, Invariant.TIMERS, wait);
-        } else {
-            super.timedOut(world, wait);
-        }
-    }
-
-    @Override
-    public boolean cancelled(WorldModel world, ModelWait wait) {
-        if (woken.contains(wait)) {
-            wake(world, Invariant.SEMANTICS, wait);
-            return false;
-        }
-        return super.cancelled(world, wait);
-    }
-
-    @Override
-    public void waitEnded(WorldModel world, ModelWait wait) {
-        woken.remove(wait);
     }
 
     @Override
@@ -148,7 +88,7 @@ final class EventModel extends ObjectModel {
                         ? answer.getInspection().getEvent().equals(right)
                         : answer.getEvent().getSet() == set,
                 Invariant.SEMANTICS,
-                "event %s is told as %s, not %s",
+                "event %s is reported as %s, not %s",
                 id,
                 answer,
                 right);

@@ -112,8 +112,8 @@ final class BugsOfDeferredWork {
                         "if (unfinished) {"),
                 notBounded(
                         "woken waiters of an event are completed",
-                        "event/EventMachine.java",
-                        "isWoken(event, next) && !context.mayContinue()",
+                        "core/Broadcast.java",
+                        "isWoken(next) && !context.mayContinue()",
                         "false"),
                 notBounded(
                         "permits are granted",
@@ -193,8 +193,8 @@ final class BugsOfDeferredWork {
                 SeededBug.of(
                         "a woken waiter times out",
                         Set.of(Invariant.TIMERS, Invariant.SEMANTICS),
-                        "event/EventMachine.java",
-                        "isWoken(event, waiter) && end != Waiter.End.SESSION_ENDED",
+                        "core/Broadcast.java",
+                        "isWoken(waiter) && end != Waiter.End.SESSION_ENDED",
                         "false"),
                 SeededBug.of(
                         "a waiter that leaves a barrier breaks it",

@@ -66,8 +66,8 @@ final class BugsOfSynchronizers {
                 SeededBug.of(
                         "a set command wakes only the first waiter",
                         Invariant.NO_LOST_WAKE_UP,
-                        "event/EventMachine.java",
-                        "next = context.waiters().first(object, waiters); if",
+                        "core/Broadcast.java",
+                        "next = context.waiters().first(object, rest); if",
                         "next = null; if"));
     }
 }
