@@ -12,6 +12,7 @@ import io.holdfast.client.internal.barrier.RemoteBarrier;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.dict.RemoteDict;
 import io.holdfast.client.internal.event.RemoteEvent;
+import io.holdfast.client.internal.latch.RemoteLatch;
 import io.holdfast.client.internal.list.RemoteList;
 import io.holdfast.client.internal.lock.RemoteLock;
 import io.holdfast.client.internal.lock.RemoteRLock;
@@ -20,6 +21,7 @@ import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.queue.RemoteQueue;
 import io.holdfast.client.internal.semaphore.RemoteSemaphore;
 import io.holdfast.client.internal.value.RemoteValue;
+import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.RLockOptions;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * HoldfastClient#drop} for its lifetime.
  */
 public abstract sealed class ObjectFactory permits HoldfastClient {
+    // This file is long because it lists every way to obtain an object. Each method only delegates.
     ObjectFactory() {}
 
     abstract ObjectOpener named(String name);
@@ -167,6 +170,15 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Opens an event. The flag of a new event is not set. */
     public SharedEvent event(String name) {
         return RemoteEvent.open(named(name));
+    }
+
+    /**
+     * Opens a latch.
+     *
+     * @param count the initial count, which is a parameter of the latch; not negative
+     */
+    public SharedLatch latch(String name, int count) {
+        return RemoteLatch.open(named(name), count);
     }
 
     /**
@@ -317,6 +329,11 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Creates an event whose flag is not set. */
     public SharedEvent newEvent() {
         return RemoteEvent.open(anonymous());
+    }
+
+    /** Creates a latch with an initial count, which must not be negative. */
+    public SharedLatch newLatch(int count) {
+        return RemoteLatch.open(anonymous(), count);
     }
 
     /** Creates a value. */

@@ -17,6 +17,7 @@ import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.dict.DictMachine;
 import io.holdfast.statemachine.event.EventMachine;
+import io.holdfast.statemachine.latch.LatchMachine;
 import io.holdfast.statemachine.list.ListMachine;
 import io.holdfast.statemachine.lock.ConditionMachine;
 import io.holdfast.statemachine.lock.LockMachine;
@@ -35,6 +36,7 @@ public final class Kinds implements KindRegistry {
     private final SemaphoreMachine semaphore = new SemaphoreMachine();
     private final BarrierMachine barrier = new BarrierMachine();
     private final EventMachine event = new EventMachine();
+    private final LatchMachine latch = new LatchMachine();
     private final QueueMachine queue = new QueueMachine();
     private final ValueMachine value = new ValueMachine();
     private final DictMachine dict = new DictMachine();
@@ -50,6 +52,7 @@ public final class Kinds implements KindRegistry {
             case KIND_SEMAPHORE -> semaphore;
             case KIND_BARRIER -> barrier;
             case KIND_EVENT -> event;
+            case KIND_LATCH -> latch;
             case KIND_QUEUE -> queue;
             case KIND_VALUE -> value;
             case KIND_DICT -> dict;
@@ -69,6 +72,7 @@ public final class Kinds implements KindRegistry {
             case SEMAPHORE -> Kind.KIND_SEMAPHORE;
             case BARRIER -> Kind.KIND_BARRIER;
             case EVENT -> Kind.KIND_EVENT;
+            case LATCH -> Kind.KIND_LATCH;
             case QUEUE -> Kind.KIND_QUEUE;
             case VALUE -> Kind.KIND_VALUE;
             case DICT -> Kind.KIND_DICT;
@@ -93,6 +97,7 @@ public final class Kinds implements KindRegistry {
             case SEMAPHORE -> semaphore.apply(context, command.getSemaphore());
             case BARRIER -> barrier.apply(context, command.getBarrier());
             case EVENT -> event.apply(context, command.getEvent());
+            case LATCH -> latch.apply(context, command.getLatch());
             case QUEUE -> queue.apply(context, command.getQueue());
             case VALUE -> value.apply(context, command.getValue());
             case DICT -> dict.apply(context, command.getDict());
@@ -107,6 +112,7 @@ public final class Kinds implements KindRegistry {
     Answer.Builder answer(ReadContext context, Query query) {
         return switch (query.getQuestionCase()) {
             case EVENT -> event.answer(context, query.getEvent());
+            case LATCH -> latch.answer(context, query.getLatch());
             case QUEUE -> queue.answer(context, query.getQueue());
             case VALUE -> value.answer(context, query.getValue());
             case DICT -> dict.answer(context, query.getDict());

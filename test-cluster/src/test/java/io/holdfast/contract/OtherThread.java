@@ -41,6 +41,18 @@ public final class OtherThread<T> implements AutoCloseable {
         thread.interrupt();
     }
 
+    /** Returns whether the thread is parked, with or without a timeout. */
+    public boolean isParked() {
+        Thread.State state = thread.getState();
+        return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+    }
+
+    /** Interrupts the thread, and waits until it has ended, or has cleared the interrupt and is parked again. */
+    public void interruptAndAwaitReaction() throws Exception {
+        thread.interrupt();
+        Await.until(() -> isDone() || (!thread.isInterrupted() && isParked()));
+    }
+
     /** Waits for the result, or throws the exception of the task, wrapped. */
     public T result() throws Exception {
         return task.get();

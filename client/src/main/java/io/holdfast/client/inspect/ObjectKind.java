@@ -8,6 +8,7 @@ public enum ObjectKind {
     CONDITION,
     SEMAPHORE,
     EVENT,
+    LATCH,
     BARRIER,
     VALUE,
     DICT,

@@ -55,7 +55,7 @@ final class Operations {
                 yield function.apply(kind, array.getOperationCase().getNumber(), array.getObject());
             }
             case OPEN, CREATE, DELETE, DROP, CANCEL, REFUSED, OPERATION_NOT_SET -> withoutValues;
-            case LOCK, EVENT, SEMAPHORE, CONDITION, BARRIER, NAMESPACE -> withoutValues;
+            case LOCK, EVENT, LATCH, SEMAPHORE, CONDITION, BARRIER, NAMESPACE -> withoutValues;
         };
     }
 
@@ -92,7 +92,7 @@ final class Operations {
                 yield function.apply(kind, array.getQuestionCase().getNumber(), array.getObject());
             }
             case INSPECT, NAMES, QUESTION_NOT_SET -> function.apply(kind, 0, 0);
-            case OPEN_CURSOR, CLOSE_CURSOR, EVENT -> withoutValues;
+            case OPEN_CURSOR, CLOSE_CURSOR, EVENT, LATCH -> withoutValues;
         };
     }
 }

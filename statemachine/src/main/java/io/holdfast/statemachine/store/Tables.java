@@ -20,6 +20,7 @@ import io.holdfast.statemachine.rows.GarbagePendingRow;
 import io.holdfast.statemachine.rows.GarbageRow;
 import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.HoldingRow;
+import io.holdfast.statemachine.rows.LatchRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.LockRow;
@@ -151,6 +152,9 @@ public final class Tables {
 
     /** Large outcomes; their rows in REPLIES are empty: {@code session | sequence -> Outcome}. */
     public static final Table<Outcome> LARGE_REPLIES = table(42, "LARGE_REPLIES", Outcome.parser());
+
+    /** Latches: {@code object -> LatchRow}. */
+    public static final Table<LatchRow> LATCHES = table(43, "LATCHES", LatchRow.parser());
 
     private Tables() {}
 

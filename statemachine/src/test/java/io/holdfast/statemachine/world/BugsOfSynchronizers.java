@@ -4,7 +4,7 @@ package io.holdfast.statemachine.world;
 import java.util.List;
 import java.util.Set;
 
-/** Bugs of semaphores, barriers and events. */
+/** Bugs of semaphores, barriers, events and latches. */
 final class BugsOfSynchronizers {
     private BugsOfSynchronizers() {}
 
@@ -68,6 +68,24 @@ final class BugsOfSynchronizers {
                         Invariant.NO_LOST_WAKE_UP,
                         "core/Broadcast.java",
                         "next = context.waiters().first(object, rest); if",
-                        "next = null; if"));
+                        "next = null; if"),
+                SeededBug.of(
+                        "a latch that reaches zero wakes nobody",
+                        Invariant.NO_LOST_WAKE_UP,
+                        "latch/LatchMachine.java",
+                        ".setWokenTo(context.revision())",
+                        ""),
+                SeededBug.of(
+                        "the count of a latch is set before it is zero",
+                        Invariant.SEMANTICS,
+                        "latch/LatchMachine.java",
+                        "if (latch.getCount() != 0) {",
+                        "if (latch.getCount() > 1) {"),
+                SeededBug.of(
+                        "a new count of a latch takes back the wake-up of its waiters",
+                        Set.of(Invariant.NO_LOST_WAKE_UP, Invariant.SEMANTICS, Invariant.TIMERS),
+                        "latch/LatchMachine.java",
+                        "latch.toBuilder().setCount(count)",
+                        "latch.toBuilder().setCount(count).clearWokenTo()"));
     }
 }

@@ -13,6 +13,7 @@ public final class Catalogue {
             ConditionOperations.all(),
             SemaphoreOperations.all(),
             EventOperations.all(),
+            LatchOperations.all(),
             BarrierOperations.all(),
             QueueOperations.all(),
             ValueOperations.all(),

@@ -5,6 +5,7 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.barrier.SharedBarrier;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.inspect.WaiterList;
+import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedLock;
@@ -78,6 +79,14 @@ public enum WaitKind {
             },
             (client, name) -> client.event(name).inspect().waiters().total(),
             (client, name) -> client.event(name).set()),
+    LATCH(
+            (holder, name) -> holder.latch(name, 1),
+            (client, name) -> {
+                SharedLatch latch = client.latch(name, 1);
+                return number -> latch.awaitAsync();
+            },
+            (client, name) -> client.latch(name, 1).inspect().waiters().total(),
+            (client, name) -> client.latch(name, 1).countDown()),
     BARRIER(
             (holder, name) -> barrier(holder, name),
             (client, name) -> {

@@ -9,6 +9,7 @@ import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.dict.DictKind;
 import io.holdfast.client.internal.event.EventKind;
+import io.holdfast.client.internal.latch.LatchKind;
 import io.holdfast.client.internal.list.ListKind;
 import io.holdfast.client.internal.lock.ConditionKind;
 import io.holdfast.client.internal.lock.LockKind;
@@ -32,6 +33,7 @@ public final class ObjectKinds {
             case SEMAPHORE -> SemaphoreKind.KIND;
             case BARRIER -> BarrierKind.KIND;
             case EVENT -> EventKind.KIND;
+            case LATCH -> LatchKind.KIND;
             case VALUE -> ValueKind.KIND;
             case DICT -> DictKind.KIND;
             case QUEUE -> QueueKind.KIND;

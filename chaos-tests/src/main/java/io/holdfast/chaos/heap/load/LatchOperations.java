@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.heap.load;
+
+import io.holdfast.client.latch.SharedLatch;
+
+/** Latches. */
+final class LatchOperations {
+    private LatchOperations() {}
+
+    static KindOperations all() {
+        return new KindOperations("latch")
+                .with("countDown", context -> context.finish(any(context).countDownAsync()))
+                .with("trySetCount", context -> any(context).trySetCount(1 + context.below(3)))
+                .with("getCount", context -> any(context).getCount())
+                .with("getCountStale", context -> any(context).getCountStale())
+                .with("await", context -> any(context).await(context.patience()))
+                .with("inspect", context -> any(context).inspect());
+    }
+
+    private static SharedLatch any(OperationContext context) {
+        return context.open(context.name("latch"), name -> context.client().latch(name, 2));
+    }
+}

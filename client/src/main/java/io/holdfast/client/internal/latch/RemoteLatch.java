@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.client.internal.latch;
+
+import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.command.TypedCommand;
+import io.holdfast.client.internal.command.TypedQuery;
+import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.object.ObjectOpener;
+import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.latch.LatchInfo;
+import io.holdfast.client.latch.SharedLatch;
+import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.object.Guard;
+import io.holdfast.client.object.StaleAnswer;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.LatchCommand;
+import io.holdfast.protocol.v1.LatchCountDown;
+import io.holdfast.protocol.v1.LatchGetCount;
+import io.holdfast.protocol.v1.LatchParameters;
+import io.holdfast.protocol.v1.LatchQuery;
+import io.holdfast.protocol.v1.LatchTrySetCount;
+import io.holdfast.protocol.v1.LatchWait;
+import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Reply;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A latch of the cluster. */
+public final class RemoteLatch extends RemoteObject<LatchInfo> implements SharedLatch {
+    RemoteLatch(ObjectRef object, CommandExecutor executor) {
+        super(object, executor, LatchKind.KIND);
+    }
+
+    /** Opens or creates a latch. */
+    public static SharedLatch open(ObjectOpener opener, int count) {
+        requireAtLeast(0, count);
+        Parameters.Builder parameters =
+                Parameters.newBuilder().setLatch(LatchParameters.newBuilder().setCount(count));
+        return new RemoteLatch(opener.open(parameters), opener.executor());
+    }
+
+    @Override
+    public void countDown() {
+        executor.execute(countDownCommand());
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> countDownAsync() {
+        return executor.executeAsync(countDownCommand());
+    }
+
+    @Override
+    public boolean trySetCount(int count) {
+        return executor.execute(trySetCountCommand(count));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> trySetCountAsync(int count) {
+        return executor.executeAsync(trySetCountCommand(count));
+    }
+
+    @Override
+    public long getCount() {
+        return executor.query(countQuery());
+    }
+
+    @Override
+    public CompletableFuture<Long> getCountAsync() {
+        return executor.queryAsync(countQuery());
+    }
+
+    @Override
+    public StaleAnswer<Long> getCountStale() {
+        return executor.queryStale(countQuery());
+    }
+
+    @Override
+    public void await() throws InterruptedException {
+        executor.observe(unboundedWait());
+    }
+
+    @Override
+    public boolean await(Duration timeout) throws InterruptedException {
+        return executor.observe(timedWait(Timeouts.nanos(timeout)));
+    }
+
+    @Override
+    public boolean await(long time, TimeUnit unit) throws InterruptedException {
+        return executor.observe(timedWait(Math.max(0, unit.toNanos(time))));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> awaitAsync() {
+        return executor.awaitAsync(unboundedWait());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> awaitAsync(Duration timeout) {
+        return executor.awaitAsync(timedWait(Timeouts.nanos(timeout)));
+    }
+
+    @Override
+    public SharedLatch guardedBy(LockHandle held) {
+        return new RemoteLatch(object, executor.guardedBy(held));
+    }
+
+    @Override
+    public SharedLatch guardedBy(Guard guard) {
+        return new RemoteLatch(object, executor.guarded(guard));
+    }
+
+    private TypedCommand<@Nullable Void> countDownCommand() {
+        return new TypedCommand<>(
+                command(LatchCommand.newBuilder().setCountDown(LatchCountDown.getDefaultInstance())), reply -> null);
+    }
+
+    private TypedCommand<Boolean> trySetCountCommand(int count) {
+        requireAtLeast(1, count);
+        return new TypedCommand<>(
+                command(LatchCommand.newBuilder()
+                        .setTrySetCount(LatchTrySetCount.newBuilder().setCount(count))),
+                Reply::getDecided);
+    }
+
+    private static void requireAtLeast(int least, int count) {
+        if (count < least) {
+            throw new IllegalArgumentException("The count of the latch is too small: " + count + ". Use " + least
+                    + " to " + Integer.MAX_VALUE + ".");
+        }
+    }
+
+    private TypedQuery<Long> countQuery() {
+        return new TypedQuery<>(
+                Query.newBuilder()
+                        .setLatch(LatchQuery.newBuilder()
+                                .setObject(id())
+                                .setGetCount(LatchGetCount.getDefaultInstance())),
+                answer -> (long) answer.getLatch().getCount());
+    }
+
+    private WaitCommand<Boolean> timedWait(long timeoutNanos) {
+        return waitCommand(timeoutNanos, true, false);
+    }
+
+    private WaitCommand<@Nullable Void> unboundedWait() {
+        return waitCommand(WaitCommand.UNBOUNDED, null, null);
+    }
+
+    private <T extends @Nullable Object> WaitCommand<T> waitCommand(long timeoutNanos, T open, T timedOut) {
+        LatchWait.Builder wait =
+                LatchWait.newBuilder().setOwnerTag(Thread.currentThread().getId());
+        if (timeoutNanos != WaitCommand.UNBOUNDED) {
+            wait.setTimeoutNanos(timeoutNanos);
+        }
+        return new WaitCommand<>(
+                command(LatchCommand.newBuilder().setWait(wait)),
+                timeoutNanos == 0 ? 0 : WaitCommand.UNBOUNDED,
+                timedOut,
+                (reply, session) -> open,
+                ignored -> {});
+    }
+
+    private Command.Builder command(LatchCommand.Builder latch) {
+        return Command.newBuilder().setLatch(latch.setObject(id()));
+    }
+
+    @Override
+    public String toString() {
+        return "SharedLatch[" + object + "]";
+    }
+}
