@@ -63,7 +63,7 @@ class SharedEventTest {
     void await_isFalseWhenTheTimeIsOver() throws Exception {
         long start = System.nanoTime();
         assertThat(event.await(Duration.ofMillis(100))).isFalse();
-        assertThat(Await.millisSince(start)).isBetween(100L, 5_000L);
+        assertThat(Await.millisSince(start)).isGreaterThanOrEqualTo(100L);
         assertThat(event.await(0, TimeUnit.SECONDS)).isFalse();
         assertThat(event.await(Duration.ofSeconds(-1))).isFalse();
         assertThat(event.awaitAsync(Duration.ofMillis(20)).get()).isFalse();

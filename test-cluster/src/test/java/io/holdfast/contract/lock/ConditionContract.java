@@ -227,8 +227,7 @@ abstract class ConditionContract {
         lock().lock();
         condition().signal();
         Await.until(() -> queued() == 1);
-        waiter.interrupt();
-        Thread.sleep(50); // time in which it could fail
+        waiter.interruptAndAwaitReaction();
         lock().unlock();
         assertThat(waiter.result()).isTrue();
     }
@@ -247,8 +246,7 @@ abstract class ConditionContract {
     @Test
     void awaitUninterruptibly_waitsOnWhenInterrupted_andKeepsTheStatus() throws Exception {
         OtherThread<Boolean> waiter = waiter(() -> condition().awaitUninterruptibly());
-        waiter.interrupt();
-        Thread.sleep(50); // time in which it could fail
+        waiter.interruptAndAwaitReaction();
         assertThat(waiter.isDone()).isFalse();
         assertThat(waiting()).isEqualTo(1);
         signalled(() -> condition().signal());

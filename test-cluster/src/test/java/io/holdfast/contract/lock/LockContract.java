@@ -240,8 +240,7 @@ abstract class LockContract {
             }
         });
         awaitWaiting(1);
-        waiter.interrupt();
-        Thread.sleep(50); // time in which it could fail
+        waiter.interruptAndAwaitReaction();
         assertThat(waiter.isDone()).isFalse();
         mine().unlock();
         assertThat(waiter.result()).isTrue();

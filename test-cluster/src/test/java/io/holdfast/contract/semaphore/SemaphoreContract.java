@@ -165,8 +165,7 @@ abstract class SemaphoreContract {
             return Thread.currentThread().isInterrupted();
         });
         awaitQueued(semaphore, 1);
-        waiter.interrupt();
-        Thread.sleep(50); // time in which it could fail
+        waiter.interruptAndAwaitReaction();
         assertThat(waiter.isDone()).isFalse();
         semaphore.release();
         assertThat(waiter.result()).isTrue();
