@@ -17,6 +17,11 @@
       <comments>The full text is in the file LICENSE</comments>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The Holdfast contributors</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>source-checks</module>
@@ -39,7 +44,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
 
-    <!-- What nodes and clients are built of -->
+    <!-- Libraries of nodes and clients -->
     <ratis.version>3.3.0</ratis.version>
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
     <!-- protobuf-java and protoc: generated code and runtime must be of one version -->
@@ -58,7 +63,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
 
-    <!-- What they are tested with -->
+    <!-- Libraries of tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -97,7 +102,7 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
-    <!-- One javac argument each. Generated code is not ours to mend, so no check looks at it. -->
+    <!-- One javac argument each. The checks skip generated code. -->
     <errorprone.common>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.common>
     <errorprone.main>${errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.holdfast -XepOpt:NullAway:JSpecifyMode=true</errorprone.main>
     <errorprone.test>${errorprone.common} -Xep:NullAway:OFF</errorprone.test>
@@ -246,7 +251,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- What every module has: the nullness annotations, and the means to test -->
+  <!-- Dependencies of every module: nullness annotations and test libraries -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -363,8 +368,8 @@
           </executions>
         </plugin>
 
-        <!-- Unit tests are *Test, integration tests *IT. One fork a module, one test at a time.
-             What is given as -Dseeds=… or -Dsteps=… (any -D) reaches the tests as a system property. -->
+        <!-- Unit tests are *Test, integration tests *IT. One fork per module, one test at a time.
+             Each -D option, such as -Dseeds=…, reaches the tests as a system property. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -464,7 +469,7 @@
           </executions>
         </plugin>
 
-        <!-- mvn spotless:apply mends what the check finds. -->
+        <!-- mvn spotless:apply formats the sources. -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -514,7 +519,7 @@
   </build>
 
   <profiles>
-    <!-- mvn -q -Pquick package: nodes that run, as fast as they can be built; nothing is checked, nothing tested. -->
+    <!-- mvn -q -Pquick package: builds nodes and clients without checks and tests. -->
     <profile>
       <id>quick</id>
       <properties>
@@ -649,7 +654,7 @@
     </profile>
 
     <!-- mvn -Prelease -DskipTests package: also the jars of sources and Javadoc that Maven Central asks for.
-         Maven Central also needs url, scm, developers and signatures: docs/releasing.md says what is missing. -->
+         Maven Central also needs url, scm and signatures: docs/releasing.md says what is missing. -->
     <profile>
       <id>release</id>
       <build>

@@ -12,7 +12,7 @@
 
   <artifactId>holdfast-bench</artifactId>
   <name>Holdfast: benchmarks</name>
-  <description>Holdfast and what a user would pick instead, side by side</description>
+  <description>Benchmarks of a cluster and of the state machine</description>
 
   <dependencies>
     <dependency>

@@ -15,7 +15,7 @@
   <description>Real clusters of processes, faults, workloads, histories, checkers, report</description>
 
   <properties>
-    <!-- What the tests of package bounds do in `mvn verify`: less than in `mvn -Pnightly verify`. -->
+    <!-- The tests of package bounds use smaller sizes in `mvn verify` than in `mvn -Pnightly verify`. -->
     <bounds.sizes>small</bounds.sizes>
     <bounds.left-out>nightly</bounds.left-out>
   </properties>
@@ -59,7 +59,7 @@
   </build>
 
   <profiles>
-    <!-- mvn -Pnightly verify: the full sizes, and what takes minutes. -->
+    <!-- mvn -Pnightly verify: the full sizes, and tests that take minutes. -->
     <profile>
       <id>nightly</id>
       <properties>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- A node's log: one line an event, to standard output, or, with -Dholdfast.log.to=file -Dholdfast.log=FILE, to that
+<!-- A node's log: one line per event, to standard output, or, with -Dholdfast.log.to=file -Dholdfast.log=FILE, to that
      file. -->
 <configuration>
   <property name="line" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{20}: %replace(%msg){'[\r\n]+', ' | '}%n"/>
@@ -10,7 +10,7 @@
 
   <logger name="io.holdfast" level="INFO"/>
   <logger name="org.apache.ratis" level="WARN"/>
-  <!-- It tells of each append that fails, several a second while a node is down; io.holdfast tells once. -->
+  <!-- It logs each failed append, several per second while a node is down; io.holdfast logs that once. -->
   <logger name="org.apache.ratis.grpc.server.GrpcLogAppender" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
 

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- Nobody empties it, so it is kept to 5 x 16 MiB. -->
+<!-- The node rotates the file itself, and keeps at most 5 x 16 MiB. -->
 <included>
   <appender name="out" class="ch.qos.logback.core.rolling.RollingFileAppender">
     <file>${holdfast.log}</file>

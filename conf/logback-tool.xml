@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- The log of the command line: warnings, to standard error. What a command has to say, it prints. -->
+<!-- The log of the command line: warnings, to standard error. Commands print their results themselves. -->
 <configuration>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

@@ -12,7 +12,7 @@
 
   <artifactId>holdfast-statemachine</artifactId>
   <name>Holdfast: state machine</name>
-  <description>The deterministic state machine: kernel, sessions, rooms, store</description>
+  <description>The deterministic state machine: kernel, sessions, kinds of objects, store</description>
 
   <properties>
     <!-- Short runs are over before C2 has paid for itself. For long ones of World: -Dworld.jit= -->
@@ -69,7 +69,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
-      <!-- The kernel knows neither how entries are replicated nor how callers are reached. -->
+      <!-- The kernel depends neither on replication nor on the network. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

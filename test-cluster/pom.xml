@@ -19,7 +19,7 @@
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-server</artifactId>
       <exclusions>
-        <!-- Which logging a test has is for the test's project to say; Logback without its configuration prints all
+        <!-- The project of a test chooses its logging; Logback without its configuration prints all
              that Ratis and gRPC have to say at DEBUG. -->
         <exclusion>
           <groupId>ch.qos.logback</groupId>

@@ -58,7 +58,7 @@ final class NodeGauges implements AutoCloseable {
                         .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
                         .status(StatusRequest.getDefaultInstance())));
             } catch (StatusRuntimeException e) {
-                System.err.println(address + " does not tell its status: " + e.getStatus());
+                System.err.println(address + " does not report its status: " + e.getStatus());
             }
         });
         return readings;

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * SharedDict<String, Money> prices = client.dict("prices", Codecs.of(String.class), money);
  * }</pre>
  *
- * <p>The codecs of this class do not decode references to shared objects. Those of {@link HoldfastClient#codec()} and
- * {@link HoldfastClient#codec(Class)} do.
+ * <p>The codecs of this class do not decode references to shared objects. The codecs of {@link HoldfastClient#codec()}
+ * and {@link HoldfastClient#codec(Class)} do.
  */
 public final class Codecs {
     private Codecs() {}

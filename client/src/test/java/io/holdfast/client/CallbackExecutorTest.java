@@ -145,17 +145,17 @@ class CallbackExecutorTest {
     @Test
     void listeners_areTold_althoughTheExecutorRefuses() throws Exception {
         Gate gate = new Gate();
-        LinkedBlockingQueue<ConnectionState> told = new LinkedBlockingQueue<>();
+        LinkedBlockingQueue<ConnectionState> reported = new LinkedBlockingQueue<>();
         try (FakeCluster cluster = new FakeCluster(1);
                 HoldfastClient client = cluster.client().callbackExecutor(gate).connect()) {
             gate.closed.set(true);
             client.addListener((now, before) -> {
                 throw new AssertionError("of the program");
             });
-            client.addListener((now, before) -> told.add(now));
+            client.addListener((now, before) -> reported.add(now));
             cluster.expireSessions();
             for (ConnectionState state = null; state != ConnectionState.LOST; ) {
-                state = told.poll(20, TimeUnit.SECONDS);
+                state = reported.poll(20, TimeUnit.SECONDS);
                 assertThat(state).isNotNull();
             }
         }

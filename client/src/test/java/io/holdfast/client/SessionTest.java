@@ -192,9 +192,10 @@ class SessionTest {
     @Test
     void expiredSession_failsWhatIsUnderWay_andTheNextCallGetsANewOne() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1)) {
-            LinkedBlockingQueue<ConnectionState> told = new LinkedBlockingQueue<>();
-            try (HoldfastClient client =
-                    cluster.client().addListener((now, before) -> told.add(now)).connect()) {
+            LinkedBlockingQueue<ConnectionState> reported = new LinkedBlockingQueue<>();
+            try (HoldfastClient client = cluster.client()
+                    .addListener((now, before) -> reported.add(now))
+                    .connect()) {
                 SharedEvent event = client.event("never");
                 CompletableFuture<Void> waiting = event.awaitAsync();
                 cluster.await(() -> cluster.waiters("never") == 1);
@@ -206,11 +207,11 @@ class SessionTest {
                         .hasMessageContaining("may or may not have taken effect");
                 assertThat(event.isSet()).isFalse();
                 assertThat(client.sessionId()).isNotEqualTo(first);
-                assertThat(told.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CONNECTED);
-                assertThat(told.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.LOST);
-                assertThat(told.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CONNECTED);
+                assertThat(reported.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CONNECTED);
+                assertThat(reported.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.LOST);
+                assertThat(reported.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CONNECTED);
             }
-            assertThat(told.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CLOSED);
+            assertThat(reported.poll(5, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CLOSED);
         }
     }
 
@@ -242,12 +243,12 @@ class SessionTest {
 
     /** Waits for a state. On a busy machine, the client can report a suspension before. */
     private static void awaitReport(
-            ConnectionState state, HoldfastClient client, LinkedBlockingQueue<ConnectionState> told)
+            ConnectionState state, HoldfastClient client, LinkedBlockingQueue<ConnectionState> reported)
             throws InterruptedException {
         ConnectionState last;
         do {
-            last = told.poll(30, TimeUnit.SECONDS);
-            assertThat(last).as("told, while waiting for " + state).isNotNull();
+            last = reported.poll(30, TimeUnit.SECONDS);
+            assertThat(last).as("reported, while waiting for " + state).isNotNull();
         } while (last != state || client.state() != state);
     }
 
@@ -255,14 +256,15 @@ class SessionTest {
     void unansweredKeepAlives_suspend_andAnAnswerConnectsAgain() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1)) {
             cluster.graceMillis = 200;
-            LinkedBlockingQueue<ConnectionState> told = new LinkedBlockingQueue<>();
-            try (HoldfastClient client =
-                    cluster.client().addListener((now, before) -> told.add(now)).connect()) {
-                awaitReport(ConnectionState.CONNECTED, client, told);
+            LinkedBlockingQueue<ConnectionState> reported = new LinkedBlockingQueue<>();
+            try (HoldfastClient client = cluster.client()
+                    .addListener((now, before) -> reported.add(now))
+                    .connect()) {
+                awaitReport(ConnectionState.CONNECTED, client, reported);
                 cluster.ignoreKeepAlives(true);
-                awaitReport(ConnectionState.SUSPENDED, client, told);
+                awaitReport(ConnectionState.SUSPENDED, client, reported);
                 cluster.ignoreKeepAlives(false);
-                awaitReport(ConnectionState.CONNECTED, client, told);
+                awaitReport(ConnectionState.CONNECTED, client, reported);
             }
         }
     }
@@ -275,10 +277,10 @@ class SessionTest {
                 var held = client.lock("lock").acquire();
                 var dict = client.<String, Long>dict("dict");
                 cluster.ignoreKeepAlives(true);
-                LinkedBlockingQueue<ConnectionState> told = new LinkedBlockingQueue<>();
-                client.addListener((now, before) -> told.add(now));
+                LinkedBlockingQueue<ConnectionState> reported = new LinkedBlockingQueue<>();
+                client.addListener((now, before) -> reported.add(now));
                 while (client.state() != ConnectionState.SUSPENDED) {
-                    told.poll(10, TimeUnit.MILLISECONDS);
+                    reported.poll(10, TimeUnit.MILLISECONDS);
                 }
                 assertThat(held.isHeld()).isFalse();
                 CompletableFuture<Long> guarded = dict.guardedBy(held).putAsync("guarded", 1L);

@@ -120,12 +120,12 @@ public final class ClientProcess implements AutoCloseable {
                             .filter(candidate -> candidate.text().startsWith(beginning))
                             .findFirst();
                     if (event.isEmpty() && ended) {
-                        throw new ClusterFaultException(
-                                "client " + name + " ended before it said '" + beginning + "'; it said " + lastWords());
+                        throw new ClusterFaultException("client " + name + " ended before it printed '" + beginning
+                                + "'; it printed " + lastLines());
                     }
                     return event;
                 },
-                () -> "client " + name + " has not said '" + beginning + "'; it said " + lastWords());
+                () -> "client " + name + " has not printed '" + beginning + "'; it printed " + lastLines());
     }
 
     /** Sends a line to the client, and waits for an event that begins with the same word. */
@@ -167,7 +167,7 @@ public final class ClientProcess implements AutoCloseable {
         Children.signal(process, "CONT");
     }
 
-    private String lastWords() {
+    private String lastLines() {
         List<Event> all = events();
         return all.subList(Math.max(0, all.size() - 5), all.size()).stream()
                 .map(Event::text)

@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  * task              prints
  *                   connected SESSION
  *                   state NOW             whenever the connection's state changes
- *                   failed WHY            when it met what it should not; then it does nothing more
+ *                   failed WHY            after an unexpected error; then it does nothing more
  * lock NAME         acquired TOKEN        once it has the lock; then it keeps it
- *                   held true|false       for every line 'held' that it is told: what its handle knows
+ *                   held true|false       for every line 'held' on its input: the state of its handle
  * add NAME COUNT    added RESULT          for every addition of 1 to the value, one after the other
  *                   done COUNT GAP        when all are done; GAP: the longest time between two, in milliseconds
  * handover NAME     held TOKEN TICKET NANOS    whenever it has the lock, again and again
  *                   freed TOKEN NANOS     just before it gives the lock back
  *                   lost TOKEN            if it was not its own any more by then
- *                   keep TOKEN            once it has the lock after it was told 'keep'; then it keeps it
+ *                   keep TOKEN            once it has the lock after the input 'keep'; then it keeps it
  * produce NAME FIRST COUNT BATCH PAUSE   puts numbers from FIRST on, BATCH at a time, until COUNT are put for certain
  *                   putting NUMBERS       before it puts them with one command
  *                   put NUMBERS           when that is done

@@ -165,7 +165,7 @@ public final class ProcessCluster implements AutoCloseable {
     public List<String> endedByThemselves() {
         return nodes.values().stream()
                 .filter(ServerProcess::hasEndedByItself)
-                .map(node -> node.member().name() + " " + node.condition() + "; its log ends with\n" + node.lastWords())
+                .map(node -> node.member().name() + " " + node.condition() + "; its log ends with\n" + node.lastLines())
                 .toList();
     }
 

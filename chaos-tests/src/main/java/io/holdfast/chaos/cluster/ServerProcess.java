@@ -67,7 +67,7 @@ final class ServerProcess {
      */
     void requireAlive() {
         if (hasEndedByItself()) {
-            throw new ClusterFaultException(member.name() + " " + condition() + "; its log ends with\n" + lastWords());
+            throw new ClusterFaultException(member.name() + " " + condition() + "; its log ends with\n" + lastLines());
         }
     }
 
@@ -123,7 +123,7 @@ final class ServerProcess {
         return process;
     }
 
-    String lastWords() {
+    String lastLines() {
         try {
             List<String> lines = Files.readAllLines(output);
             return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));

@@ -41,7 +41,7 @@ public record HeapLoad(List<Group> groups) {
     }
 
     /**
-     * Returns whether there are clients of several manners. Those of one manner alone are neither killed nor frozen.
+     * Returns whether there are clients of several manners. Only such clients are killed or frozen.
      */
     boolean isMixed() {
         return groups.stream().map(Group::manner).distinct().count() > 1;

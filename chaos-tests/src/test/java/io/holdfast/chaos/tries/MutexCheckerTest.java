@@ -82,7 +82,7 @@ class MutexCheckerTest {
     @Test
     void overlappingCalls_mayTakeEffectInAnyOrder() {
         add(1, Call.ACQUIRED, 1, 2)
-                .add(2, Call.ACQUIRED, 1.5, 5) // waits for the release, and is told first
+                .add(2, Call.ACQUIRED, 1.5, 5) // waits for the release, and is reported first
                 .add(1, Call.RELEASED, 4, 6)
                 .saw(3, 1, 3.9, 5.5)
                 .saw(3, 2, 4.1, 5.9)

@@ -6,7 +6,7 @@ package io.holdfast.client.object;
  *
  * <p>A guard consists of two numbers, so it can be sent to another process that works on behalf of the lock's holder.
  * Both numbers are valid only in the cluster of the lock ({@link SharedObject#clusterId()}); this class does not check
- * that.
+ * that. The client sends it as the protocol message of the same name.
  *
  * @param lock the id of the lock, {@link SharedObject#id()}
  * @param token the fencing token of one grant of the lock

@@ -14,6 +14,7 @@ import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,8 @@ import org.slf4j.LoggerFactory;
  * not matter.
  */
 final class ReplicatedState extends BaseStateMachine {
+    // This file is long because Ratis calls one class for everything, and applying, loading and taking snapshots all
+    // share the lock of the store.
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedState.class);
     /** Time after which an entry is logged as slow. No other entry is applied meanwhile, and keep-alives wait. */
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -228,9 +231,9 @@ final class ReplicatedState extends BaseStateMachine {
         if (entry.getIndex() > now.kernel().appliedIndex()) {
             LogEntry content =
                     batch != null ? batch.entry() : LogEntryParser.parse(entry.getIndex(), data.toByteArray());
-            ApplyListener onlooker = batch != null ? batch.listener() : ApplyListener.NONE;
+            ApplyListener applyListener = batch != null ? batch.listener() : ApplyListener.NONE;
             long began = System.nanoTime();
-            ApplyResult applied = now.kernel().apply(entry.getIndex(), entry.getTerm(), content, onlooker);
+            ApplyResult applied = now.kernel().apply(entry.getIndex(), entry.getTerm(), content, applyListener);
             if (applied.marks() > 0) {
                 hashes.begin(entry.getIndex(), now.store().snapshot());
             }
@@ -364,7 +367,7 @@ final class ReplicatedState extends BaseStateMachine {
         try {
             return getServer().join().getDivision(getGroupId());
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException("this server no longer has the Raft group " + getGroupId(), e);
+            throw new UncheckedIOException("this server no longer has the Raft group " + getGroupId(), e);
         }
     }
 

@@ -337,7 +337,7 @@ class BatcherTest {
         };
         batcher.add(work(1));
         io.holdfast.server.fixture.Eventually.eventually(
-                "the failure is told", java.time.Duration.ofSeconds(10), () -> failures.get() == 1);
+                "the failure is reported", java.time.Duration.ofSeconds(10), () -> failures.get() == 1);
 
         batcher.add(work(2));
 

@@ -52,12 +52,12 @@ class OpenCursorsTest {
     }
 
     /** Returns the answer to a query of a cursor. */
-    private Answer ask(SessionStream by, FakeClient told, Query.Builder query) {
-        int before = told.frames.size();
+    private Answer ask(SessionStream by, FakeClient receiver, Query.Builder query) {
+        int before = receiver.frames.size();
         cursors.query(
                 by, query.build(), new WindowShare(new RequestWindow(by, new ResultSizes(), new AtomicLong()), 0));
-        eventually("it is answered", Duration.ofSeconds(10), () -> told.frames.size() > before);
-        return told.frames.get(before).getResults().getResults(0).getAnswer();
+        eventually("it is answered", Duration.ofSeconds(10), () -> receiver.frames.size() > before);
+        return receiver.frames.get(before).getResults().getResults(0).getAnswer();
     }
 
     private Answer ask(long cursor) {

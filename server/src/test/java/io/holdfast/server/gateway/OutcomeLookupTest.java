@@ -117,11 +117,11 @@ class OutcomeLookupTest {
         assertThat(welcome(second).getLastSequence()).isEqualTo(4);
         send(again, recall(1), recall(2), recall(3), recall(4), recall(5));
 
-        List<Result> told = awaitResults(second, 3);
-        assertThat(told).extracting(Result::getId).containsExactly(2L, 3L, 4L);
-        assertThat(told.get(0)).isEqualTo(results(first).get(1));
-        assertThat(told.get(1).hasParked()).isTrue();
-        assertThat(told.get(2)).isEqualTo(results(first).get(2));
+        List<Result> reported = awaitResults(second, 3);
+        assertThat(reported).extracting(Result::getId).containsExactly(2L, 3L, 4L);
+        assertThat(reported.get(0)).isEqualTo(results(first).get(1));
+        assertThat(reported.get(1).hasParked()).isTrue();
+        assertThat(reported.get(2)).isEqualTo(results(first).get(2));
     }
 
     private static Request.Builder acknowledge(Long... sequences) {

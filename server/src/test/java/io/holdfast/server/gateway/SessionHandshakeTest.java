@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests clients that connect again before a busy leader has answered. */
 class SessionHandshakeTest {
-    private final Configs configs = Configs.of("greetings", Path.of("unused"), 1);
+    private final Configs configs = Configs.of("handshake", Path.of("unused"), 1);
     private final LeadingGateway leader = new LeadingGateway(configs);
     private final Gateway gateway = leader.gateway;
     private final LeaderTerm serving = Objects.requireNonNull(gateway.leaderTerm());

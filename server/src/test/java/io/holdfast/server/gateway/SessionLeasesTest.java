@@ -33,7 +33,7 @@ class SessionLeasesTest {
         leases.confirm(session);
     }
 
-    private List<SessionId> doomed(long millis) {
+    private List<SessionId> expiredAt(long millis) {
         return leases.markExpired(at(millis));
     }
 
@@ -41,8 +41,8 @@ class SessionLeasesTest {
     void silence_isForgiven_forTheTimeToLiveAndTheDrift() {
         attach(A, 0);
 
-        assertThat(doomed(TTL + DRIFT)).isEmpty();
-        assertThat(doomed(TTL + DRIFT + 1)).containsExactly(A);
+        assertThat(expiredAt(TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(TTL + DRIFT + 1)).containsExactly(A);
     }
 
     @Test
@@ -51,8 +51,8 @@ class SessionLeasesTest {
 
         assertThat(leases.renew(A, at(9_000))).isTrue();
 
-        assertThat(doomed(9_000 + TTL + DRIFT)).isEmpty();
-        assertThat(doomed(9_000 + TTL + DRIFT + 1)).containsExactly(A);
+        assertThat(expiredAt(9_000 + TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(9_000 + TTL + DRIFT + 1)).containsExactly(A);
     }
 
     @Test
@@ -60,7 +60,7 @@ class SessionLeasesTest {
         attach(A, 0);
         assertThat(leases.isConnected(A)).isTrue();
 
-        assertThat(doomed(20_000)).containsExactly(A);
+        assertThat(expiredAt(20_000)).containsExactly(A);
 
         assertThat(leases.renew(A, at(20_001))).isFalse();
         assertThat(leases.isConnected(A)).isFalse();
@@ -72,18 +72,18 @@ class SessionLeasesTest {
 
         assertThat(leases.renew(A, at(TTL + 5_000))).isTrue();
 
-        assertThat(doomed(TTL + 5_001)).isEmpty();
+        assertThat(expiredAt(TTL + 5_001)).isEmpty();
     }
 
     @Test
     void end_isProposedOnce_andAgainAfterASecond() {
         attach(A, 0);
-        assertThat(doomed(20_000)).containsExactly(A);
+        assertThat(expiredAt(20_000)).containsExactly(A);
 
-        assertThat(doomed(20_010)).isEmpty();
-        assertThat(doomed(21_000)).isEmpty();
-        assertThat(doomed(21_001)).containsExactly(A);
-        assertThat(doomed(21_002)).isEmpty();
+        assertThat(expiredAt(20_010)).isEmpty();
+        assertThat(expiredAt(21_000)).isEmpty();
+        assertThat(expiredAt(21_001)).containsExactly(A);
+        assertThat(expiredAt(21_002)).isEmpty();
     }
 
     @Test
@@ -91,17 +91,17 @@ class SessionLeasesTest {
         attach(A, 0);
         leases.detach(A, at(1_000));
 
-        assertThat(doomed(1_000 + GRACE)).isEmpty();
-        assertThat(doomed(1_000 + GRACE + 1)).containsExactly(A);
+        assertThat(expiredAt(1_000 + GRACE)).isEmpty();
+        assertThat(expiredAt(1_000 + GRACE + 1)).containsExactly(A);
     }
 
     @Test
     void connectionThatWasGivenUpBeforeAnythingCameThroughIt_isNoSignOfDeath() {
         leases.attach(A, nanos(TTL), at(0));
         leases.detach(A, at(1_000));
-        assertThat(doomed(1_000 + GRACE + 1)).isEmpty();
-        assertThat(doomed(TTL + DRIFT)).isEmpty();
-        assertThat(doomed(TTL + DRIFT + 1)).containsExactly(A);
+        assertThat(expiredAt(1_000 + GRACE + 1)).isEmpty();
+        assertThat(expiredAt(TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(TTL + DRIFT + 1)).containsExactly(A);
     }
 
     @Test
@@ -109,7 +109,7 @@ class SessionLeasesTest {
         leases.attach(A, nanos(TTL), at(0));
         leases.renew(A, at(500));
         leases.detach(A, at(1_000));
-        assertThat(doomed(1_000 + GRACE + 1)).containsExactly(A);
+        assertThat(expiredAt(1_000 + GRACE + 1)).containsExactly(A);
     }
 
     @Test
@@ -128,30 +128,30 @@ class SessionLeasesTest {
         leases.detach(A, at(1_000));
         attach(A, 2_900);
 
-        assertThat(doomed(2_900 + TTL + DRIFT)).isEmpty();
-        assertThat(doomed(2_900 + TTL + DRIFT + 1)).containsExactly(A);
+        assertThat(expiredAt(2_900 + TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(2_900 + TTL + DRIFT + 1)).containsExactly(A);
     }
 
     @Test
     void session_thatComesBackAfterItsEndWasProposed_staysDoomed() {
         attach(A, 0);
         leases.detach(A, at(1_000));
-        assertThat(doomed(4_000)).containsExactly(A);
+        assertThat(expiredAt(4_000)).containsExactly(A);
 
         attach(A, 4_001);
 
         assertThat(leases.isConnected(A)).isFalse();
         assertThat(leases.renew(A, at(4_002))).isFalse();
-        assertThat(doomed(5_001)).containsExactly(A);
+        assertThat(expiredAt(5_001)).containsExactly(A);
     }
 
     @Test
     void inheritedSession_hasAFullTimeToLive_toComeBackIn() {
         leases.restore(A, nanos(TTL), at(0));
 
-        assertThat(doomed(GRACE + 1)).isEmpty();
-        assertThat(doomed(TTL + DRIFT)).isEmpty();
-        assertThat(doomed(TTL + DRIFT + 1)).containsExactly(A);
+        assertThat(expiredAt(GRACE + 1)).isEmpty();
+        assertThat(expiredAt(TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(TTL + DRIFT + 1)).containsExactly(A);
     }
 
     @Test
@@ -162,21 +162,21 @@ class SessionLeasesTest {
 
         leases.renewAll(at(30_000));
 
-        assertThat(doomed(30_000 + GRACE)).isEmpty();
-        assertThat(doomed(30_000 + GRACE + 1)).containsExactly(B);
-        assertThat(doomed(30_000 + TTL + DRIFT)).doesNotContain(A);
-        assertThat(doomed(30_000 + TTL + DRIFT + 1)).contains(A);
+        assertThat(expiredAt(30_000 + GRACE)).isEmpty();
+        assertThat(expiredAt(30_000 + GRACE + 1)).containsExactly(B);
+        assertThat(expiredAt(30_000 + TTL + DRIFT)).doesNotContain(A);
+        assertThat(expiredAt(30_000 + TTL + DRIFT + 1)).contains(A);
     }
 
     @Test
     void renewAll_doesNotBringBack_whatIsDoomed() {
         attach(A, 0);
-        assertThat(doomed(20_000)).containsExactly(A);
+        assertThat(expiredAt(20_000)).containsExactly(A);
 
         leases.renewAll(at(20_500));
 
         assertThat(leases.renew(A, at(20_501))).isFalse();
-        assertThat(doomed(21_001)).containsExactly(A);
+        assertThat(expiredAt(21_001)).containsExactly(A);
     }
 
     @Test
@@ -187,14 +187,14 @@ class SessionLeasesTest {
         assertThat(leases.renew(A, at(1))).isFalse();
         assertThat(leases.isConnected(A)).isFalse();
         assertThat(leases.idleNanos(A, at(1))).isNull();
-        assertThat(doomed(30_000)).isEmpty();
+        assertThat(expiredAt(30_000)).isEmpty();
     }
 
     @Test
     void detach_ofAnUnknownSession_isNothing() {
         leases.detach(A, at(0));
 
-        assertThat(doomed(30_000)).isEmpty();
+        assertThat(expiredAt(30_000)).isEmpty();
     }
 
     @Test
@@ -202,7 +202,7 @@ class SessionLeasesTest {
         attach(B, 0);
         attach(A, 0);
 
-        assertThat(doomed(30_000)).containsExactly(A, B);
+        assertThat(expiredAt(30_000)).containsExactly(A, B);
     }
 
     @Test
@@ -221,13 +221,13 @@ class SessionLeasesTest {
         leases.detach(A, at(1_000));
 
         assertThat(leases.claim(A, secret, at(2_000))).isTrue();
-        assertThat(doomed(1_000 + GRACE + 1))
+        assertThat(expiredAt(1_000 + GRACE + 1))
                 .as("it is back, though the log stands still")
                 .isEmpty();
 
         leases.releaseClaim(A, at(4_000));
-        assertThat(doomed(4_000 + GRACE)).isEmpty();
-        assertThat(doomed(4_000 + GRACE + 1)).as("it is gone again").containsExactly(A);
+        assertThat(expiredAt(4_000 + GRACE)).isEmpty();
+        assertThat(expiredAt(4_000 + GRACE + 1)).as("it is gone again").containsExactly(A);
     }
 
     @Test
@@ -237,7 +237,7 @@ class SessionLeasesTest {
         leases.detach(A, at(0));
 
         assertThat(leases.claim(A, ByteString.copyFromUtf8("guess"), at(1_000))).isFalse();
-        assertThat(doomed(GRACE + 1)).containsExactly(A);
+        assertThat(expiredAt(GRACE + 1)).containsExactly(A);
         assertThat(leases.claim(A, ByteString.copyFromUtf8("secret"), at(GRACE + 2)))
                 .isFalse();
     }

@@ -407,7 +407,7 @@ class GatewayTest {
         writer.open();
         RawStream reader = connect();
         reader.open();
-        long object = objectOf(writer.call(openValue(1, "told")));
+        long object = objectOf(writer.call(openValue(1, "reported")));
 
         for (int i = 1; i <= 50; i++) {
             writer.call(add(1 + i, object, 1));

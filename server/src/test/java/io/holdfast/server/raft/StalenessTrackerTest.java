@@ -14,7 +14,7 @@ class StalenessTrackerTest {
         now += TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    private void hear(long silentMillis, long committed, long applied) {
+    private void receive(long silentMillis, long committed, long applied) {
         staleness.update(new StalenessTracker.LeaderReport(silentMillis, committed), applied);
     }
 
@@ -26,13 +26,13 @@ class StalenessTrackerTest {
     void nodeThatHasNotCaughtUpSinceItsStart_hasNoAge() {
         assertThat(staleness.stalenessNanos()).isEmpty();
         staleness.update(null, 50);
-        hear(0, 100, 50);
+        receive(0, 100, 50);
         assertThat(staleness.stalenessNanos()).isEmpty();
     }
 
     @Test
     void stateWithTheReportedIndex_isAsStaleAsTheReport() {
-        hear(30, 100, 100);
+        receive(30, 100, 100);
         requireAgeMillis(30);
         passMillis(5);
         requireAgeMillis(35);
@@ -40,7 +40,7 @@ class StalenessTrackerTest {
 
     @Test
     void nodeThatHearsNothingMore_growsOld() {
-        hear(0, 100, 100);
+        receive(0, 100, 100);
         passMillis(700);
         staleness.update(null, 100);
         requireAgeMillis(700);
@@ -50,28 +50,28 @@ class StalenessTrackerTest {
     void nodeThatIsAlwaysALittleBehind_isALittleOld() {
         for (long tick = 1; tick <= 100; tick++) {
             passMillis(10);
-            hear(0, 1_000 * tick, 1_000 * tick - 1);
+            receive(0, 1_000 * tick, 1_000 * tick - 1);
         }
         requireAgeMillis(10); // the index of the previous report is applied
     }
 
     @Test
     void nodeThatAppliesAnOldLog_growsOldUntilItHasCaughtUp() {
-        hear(0, 100, 100);
+        receive(0, 100, 100);
         for (long tick = 1; tick <= 50; tick++) {
             passMillis(10);
-            hear(0, 100_000 + tick, 100 + 1_000 * tick);
+            receive(0, 100_000 + tick, 100 + 1_000 * tick);
         }
         requireAgeMillis(500);
         passMillis(10);
-        hear(0, 100_051, 100_001);
+        receive(0, 100_051, 100_001);
         requireAgeMillis(500); // since the first report that contained entry 100,001
     }
 
     @Test
     void olderReport_doesNotRaiseTheStaleness() {
-        hear(0, 100, 100);
-        hear(40, 90, 100);
+        receive(0, 100, 100);
+        receive(40, 90, 100);
         requireAgeMillis(0);
     }
 }

@@ -55,7 +55,7 @@ class ReturnableOutcomesTest {
                 b queue.get Q                 | -
                 b queue.get Q                 | -
                 c queue.get Q                 | -
-                // whoever ends gets nothing of its own back
+                // an ending session gets none of its own items back
                 b queue.get Q                 | -
                 d queue.get Q                 | -
                 a queue.put Q 1 2             | b got 1, b got 2, a ok

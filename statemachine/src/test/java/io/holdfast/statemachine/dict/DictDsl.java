@@ -24,7 +24,7 @@ import java.util.List;
  * {@code open D dict}, {@code dict.put D k v}, {@code dict.putIfAbsent D k v}, {@code dict.remove D k [expected]},
  * {@code dict.replace D k [expected] v}, {@code dict.clear D}, {@code dict.popItem D}, {@code dict.update D {k:v,k:v}};
  * {@code ttl 5s} behind what writes. Replies: {@code done} or {@code not}, then what was there, behind the key if that
- * is told.
+ * is reported.
  */
 public final class DictDsl implements KindDsl {
     public static final Parameters PARAMETERS =

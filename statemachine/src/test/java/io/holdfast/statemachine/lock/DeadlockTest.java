@@ -53,7 +53,7 @@ class DeadlockTest {
                 b rlock.acquire B t1          | b granted #2
                 a rlock.acquire B t1          | -
                 b rlock.acquire A t1          | b DEADLOCK
-                // whoever was refused can let go
+                // the refused owner can release its lock
                 b rlock.release B t1          | a granted #3, b ok
                 """);
     }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@code queue.done Q n}, {@code queue.join Q [within time]}, {@code queue.remove Q v}, {@code queue.removeItem Q id},
  * {@code queue.clear Q}, {@code queue.shutdown Q [now]}.
  *
- * <p>Items are told as {@code got v v}; one that was delivered as {@code id:v*times}.
+ * <p>Items are reported as {@code got v v}; one that was delivered as {@code id:v*times}.
  */
 public final class QueueDsl implements KindDsl {
     @Override

@@ -124,7 +124,7 @@ public final class GarbageWorld {
                     outcome.getRefused().getCode() == RefusalCode.OBJECT_DELETED
                             && !reached().contains(object),
                     Invariant.GARBAGE,
-                    "%s can be reached, and is told as %s",
+                    "%s can be reached, and is reported as %s",
                     object,
                     outcome);
         }

@@ -143,7 +143,7 @@ final class OutcomeCheck {
         if (!right.test(outcome)) {
             throw new Violation(
                     wrong(invariant, outcome),
-                    "command " + sequence + " of session " + session + " was told " + outcome + ", not " + expected);
+                    "command " + sequence + " of session " + session + " received " + outcome + ", not " + expected);
         }
         world.keep(session, sequence, outcome);
         return outcome;
@@ -176,7 +176,7 @@ final class OutcomeCheck {
     }
 
     private Violation missing(Invariant invariant, long session, long sequence, Object expected) {
-        String wanted = "command " + sequence + " of session " + session + " told " + expected;
+        String wanted = "command " + sequence + " of session " + session + " reported " + expected;
         return completed == completions.size()
                 ? new Violation(invariant, "nothing, not " + wanted)
                 : unexpected(completions.get(completed), invariant, wanted);

@@ -61,7 +61,7 @@ final class Replica {
                             && applied.parked().equals(first.parked())
                             && Objects.equals(applied.collected(), first.collected()),
                     Invariant.SAME_STATE,
-                    "entry %s told %s, on another node %s",
+                    "entry %s reported %s, on another node %s",
                     applied.index(),
                     first.completions(),
                     applied.completions());

@@ -168,7 +168,7 @@ class SharedDictTest {
         assertThat(mixed.get(-0.0)).isNull();
         mixed.put(0.0, "zero");
         assertThat(mixed.containsKey(-0.0))
-                .as("0.0 and -0.0 are told apart, as by Double.equals")
+                .as("0.0 and -0.0 are distinct, as by Double.equals")
                 .isFalse();
     }
 

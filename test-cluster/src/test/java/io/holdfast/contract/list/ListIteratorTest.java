@@ -102,14 +102,14 @@ class ListIteratorTest {
         list.addAll(LongStream.range(0, 300).boxed().toList());
         ListIterator<Long> each = list.listIterator();
         while (each.hasNext()) {
-            long told = each.next();
+            long reported = each.next();
             boolean isLast = !each.hasNext(); // which may read the next page
-            assertThat(isLast).isEqualTo(told == 299);
-            if (told % 2 == 0) {
+            assertThat(isLast).isEqualTo(reported == 299);
+            if (reported % 2 == 0) {
                 each.remove();
             } else {
-                each.set(-told);
-                each.add(told * 1_000);
+                each.set(-reported);
+                each.add(reported * 1_000);
             }
         }
         assertThat(list.copy())

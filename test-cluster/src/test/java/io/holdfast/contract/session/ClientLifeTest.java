@@ -102,9 +102,9 @@ class ClientLifeTest {
     void close_failsWhatIsUnderWay_andWhatComesLater() throws Exception {
         String name = shared.name();
         LockHandle held = shared.client().lock(name).acquire();
-        List<ConnectionState> told = new CopyOnWriteArrayList<>();
+        List<ConnectionState> reported = new CopyOnWriteArrayList<>();
         HoldfastClient client =
-                shared.cluster().connect(builder -> builder.addListener((now, before) -> told.add(now)));
+                shared.cluster().connect(builder -> builder.addListener((now, before) -> reported.add(now)));
         SharedLock lock = client.lock(name);
         SharedValue<Long> value = client.value(shared.name(), Typecode.INT64, 0L);
         CompletableFuture<LockHandle> waiting = lock.acquireAsync();
@@ -122,7 +122,7 @@ class ClientLifeTest {
         assertThatThrownBy(value::get).isInstanceOf(ClientClosedException.class);
         assertThatThrownBy(lock::tryLock).isInstanceOf(ClientClosedException.class);
         assertThatThrownBy(() -> value.getAsync().get()).hasCauseInstanceOf(ClientClosedException.class);
-        Await.until(() -> told.contains(ConnectionState.CLOSED));
+        Await.until(() -> reported.contains(ConnectionState.CLOSED));
         Await.until(() -> shared.client().lock(name).inspect().waiters().total() == 0);
         held.release();
         assertThat(shared.client().lock(name).locked()).isFalse();

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Test;
 class LostMajorityTest {
     private static final Duration SHORT = Duration.ofSeconds(6);
 
-    private record Told(List<ConnectionState> states, HoldfastClient client) implements AutoCloseable {
-        static Told connect(HoldfastTestCluster cluster, Duration ttl) {
+    private record ObservedClient(List<ConnectionState> states, HoldfastClient client) implements AutoCloseable {
+        static ObservedClient connect(HoldfastTestCluster cluster, Duration ttl) {
             List<ConnectionState> states = new CopyOnWriteArrayList<>();
-            return new Told(
+            return new ObservedClient(
                     states,
                     cluster.connect(builder -> builder.ttl(ttl).addListener((now, before) -> {
                         if (!states.isEmpty() && states.get(states.size() - 1) != before) {
-                            throw new IllegalStateException("told " + before + " -> " + now + " after " + states);
+                            throw new IllegalStateException("reported " + before + " -> " + now + " after " + states);
                         }
                         states.add(now);
                     })));
@@ -57,8 +57,8 @@ class LostMajorityTest {
                         .nodes(3)
                         .grace(Duration.ofMillis(1500))
                         .start();
-                Told patient = Told.connect(cluster, Duration.ofMinutes(2));
-                Told hasty = Told.connect(cluster, SHORT)) {
+                ObservedClient patient = ObservedClient.connect(cluster, Duration.ofMinutes(2));
+                ObservedClient hasty = ObservedClient.connect(cluster, SHORT)) {
             LockHandle kept = patient.client().lock("kept").acquire();
             LockHandle lost = hasty.client().lock("lost").acquire();
             SharedValue<Long> counter = patient.client().value("n", Typecode.INT64, 0L);

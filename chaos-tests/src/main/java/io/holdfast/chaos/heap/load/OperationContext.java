@@ -104,7 +104,7 @@ final class OperationContext {
         return object;
     }
 
-    /** Opens objects anew from now on: some of them are gone. */
+    /** Forgets the opened objects, because some of them were deleted. */
     void forget() {
         opened.clear();
     }

@@ -44,7 +44,9 @@ import org.slf4j.LoggerFactory;
  * StackSpace} and {@code Sender}.
  */
 public final class CommandExecutor {
-    private static final Logger log = LoggerFactory.getLogger(CommandExecutor.class);
+    // This file is long because it is the one interface between all kinds and the session. The mechanisms are in
+    // PendingWait, ReadCursor and CallbackDispatcher.
+    private static final Logger LOG = LoggerFactory.getLogger(CommandExecutor.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SessionKeeper keeper;
@@ -247,7 +249,7 @@ public final class CommandExecutor {
             try (ReadCursor cursor = openCursor()) {
                 return read.apply(cursor);
             } catch (CursorLostException e) {
-                log.debug("cursor lost; reading again", e);
+                LOG.debug("cursor lost; reading again", e);
             }
         }
     }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * next call of the same instance that takes items throws the exception before it takes anything.
  */
 final class UndecodedItems {
-    private static final Logger log = LoggerFactory.getLogger(UndecodedItems.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UndecodedItems.class);
 
     private final ObjectRef queue;
     private final Queue<DecodingException> errors = new ConcurrentLinkedQueue<>();
@@ -36,7 +36,7 @@ final class UndecodedItems {
             throw together(taken.errors(), "");
         }
         for (DecodingException error : taken.errors()) {
-            log.warn(
+            LOG.warn(
                     "item cannot be decoded, the next call that takes items will throw it queue={} error={}",
                     queue,
                     error.getMessage());

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>This class belongs to the session thread and is not thread-safe.
  */
 final class KeepAliveSender {
-    private static final Logger log = LoggerFactory.getLogger(KeepAliveSender.class);
+    private static final Logger LOG = LoggerFactory.getLogger(KeepAliveSender.class);
 
     private static final long MOST_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
     private static final long MOST_SILENCE_NANOS = Duration.ofMillis(1_200).toNanos();
@@ -141,7 +141,7 @@ final class KeepAliveSender {
         if (broken != stream) {
             return;
         }
-        log.debug("connection for keep-alives ended status={}", status);
+        LOG.debug("connection for keep-alives ended status={}", status);
         stream = null;
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             known = false; // an older server, which receives keep-alives over the connection of the session

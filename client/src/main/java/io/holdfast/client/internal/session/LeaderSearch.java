@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * This class belongs to the session thread and is not thread-safe.
  */
 final class LeaderSearch {
-    private static final Logger log = LoggerFactory.getLogger(LeaderSearch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderSearch.class);
 
     /**
      * Time limits for the answer to {@code Hello}. The leader must commit a log entry to open a session, but not to
@@ -122,7 +122,7 @@ final class LeaderSearch {
     private void unusable(String address, String why) {
         attempts.begin(address, new ConnectProgress());
         if (attempts.end(address, why)) {
-            log.warn("invalid node address address={} reason={}", address, why);
+            LOG.warn("invalid node address address={} reason={}", address, why);
         }
         candidates.suspect(address, now());
         seekLater();
@@ -135,7 +135,7 @@ final class LeaderSearch {
 
     private void attemptOver(Connection attempt) {
         if (isCurrent(attempt) && !welcomed) {
-            log.debug("{} does not answer", attempt);
+            LOG.debug("{} does not answer", attempt);
             attempts.endUnanswered(attempt.address(), attempt.progress());
             leaveSuspect("It did not answer");
             seekLater();
@@ -178,7 +178,7 @@ final class LeaderSearch {
      */
     private void otherCluster(Connection from, String other) {
         if (attempts.end(from.address(), "a node of another cluster answers, " + other, other)) {
-            log.warn(
+            LOG.warn(
                     "node belongs to another cluster address={} node-cluster={} client-cluster={}",
                     from.address(),
                     other,
@@ -217,7 +217,7 @@ final class LeaderSearch {
      * that has failed refuses the connection immediately.
      */
     void broken(Connection from, Status status, boolean lived) {
-        log.debug("{} broke", from);
+        LOG.debug("{} broke", from);
         if (!welcomed) {
             attempts.end(
                     from.address(), ConnectFailure.text(status, from.progress().step()));

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>All of this runs on the {@link SessionThread}. {@link SessionEvents} passes the events of connections to it.
  */
 public final class SessionKeeper implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(SessionKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
 
     /** Minimum age of a connection after which the client reconnects without a delay. */
     private static final long GOOD_CONNECTION_NANOS = Duration.ofSeconds(1).toNanos();
@@ -196,7 +196,7 @@ public final class SessionKeeper implements AutoCloseable {
         addresses = search.addresses();
         opened.welcomed(welcome, from.helloAt());
         monitor.resumed();
-        log.debug("session connected session={} address={} node={}", opened.id(), from.address(), welcome.getNode());
+        LOG.debug("session connected session={} address={} node={}", opened.id(), from.address(), welcome.getNode());
         from.welcomed(welcome.getLastSequence());
         keepAlives.begin(from, welcome); // first, so that requests that are sent again do not delay the keep-alive
         opened.attach(from);
@@ -214,7 +214,7 @@ public final class SessionKeeper implements AutoCloseable {
 
     void refused(Connection from, StreamRefused refused) {
         if (search.refused(from, refused.getDetail())) {
-            log.warn("stream refused address={} reason={}", from.address(), refused.getDetail());
+            LOG.warn("stream refused address={} reason={}", from.address(), refused.getDetail());
         }
         boolean resuming = session.key() != null;
         if (!refused.getRetry() && search.welcomed() == null && resuming) {
@@ -230,7 +230,7 @@ public final class SessionKeeper implements AutoCloseable {
     }
 
     void broken(Connection from, Status status) {
-        log.debug("{} has ended: {}", from, status);
+        LOG.debug("{} has ended: {}", from, status);
         search.broken(from, status, now() - from.helloAt() > GOOD_CONNECTION_NANOS);
     }
 
@@ -276,7 +276,7 @@ public final class SessionKeeper implements AutoCloseable {
         Session lost = session;
         session = lost.next();
         lost.lose(why);
-        log.warn("session lost session={} reason={}", lost.id(), why);
+        LOG.warn("session lost session={} reason={}", lost.id(), why);
         notifier.report(SessionState.LOST);
         search.againFromHere("Its session is lost");
     }

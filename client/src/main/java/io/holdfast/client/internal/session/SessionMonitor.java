@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * <p>This class belongs to the session thread and is not thread-safe.
  */
 final class SessionMonitor {
-    private static final Logger log = LoggerFactory.getLogger(SessionMonitor.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SessionMonitor.class);
 
     private final SessionKeeper keeper;
     private final LeaderSearch search;
@@ -104,10 +104,10 @@ final class SessionMonitor {
         session.flush(); // sends requests that a thread with too little stack has left
         Throwable fault = session.sendingFault();
         if (fault != null) {
-            log.warn("sending failed, reconnecting session={}", session.id(), fault);
+            LOG.warn("sending failed, reconnecting session={}", session.id(), fault);
             search.againFromHere("Sending over it failed");
         } else if (now - Math.max(connection.lastMessageAt(), resumedAt) > keepAlives.silenceNanos()) {
-            log.info("node does not answer, trying another one address={}", connection.address());
+            LOG.info("node does not answer, trying another one address={}", connection.address());
             search.elsewhere("It does not answer");
         } else {
             keepAlives.tick(now, resumedAt);

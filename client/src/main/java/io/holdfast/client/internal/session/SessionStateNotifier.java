@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * of a lost session.
  */
 public final class SessionStateNotifier {
-    private static final Logger log = LoggerFactory.getLogger(SessionStateNotifier.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SessionStateNotifier.class);
 
     private final Callbacks callbacks;
     private final List<SessionStateListener> listeners = new CopyOnWriteArrayList<>();
@@ -43,7 +43,7 @@ public final class SessionStateNotifier {
         if (now == last || last == SessionState.CLOSED) {
             return;
         }
-        log.info("connection state changed state={} before={}", now, last);
+        LOG.info("connection state changed state={} before={}", now, last);
         changes.add(new Change(now, last));
         last = now;
         if (pendingNotifications.getAndIncrement() == 0) {
@@ -70,7 +70,7 @@ public final class SessionStateNotifier {
         try {
             listener.changed(change.now(), change.before());
         } catch (Throwable e) { // continue with the other listeners
-            log.warn("connection listener failed change={}", change, e);
+            LOG.warn("connection listener failed change={}", change, e);
         }
     }
 }

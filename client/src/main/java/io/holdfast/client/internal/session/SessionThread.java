@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * runs code of the application.
  */
 final class SessionThread {
-    private static final Logger log = LoggerFactory.getLogger(SessionThread.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SessionThread.class);
 
     private final ClientThreads threads = new ClientThreads(null);
     private final ScheduledThreadPoolExecutor thread;
@@ -31,7 +31,7 @@ final class SessionThread {
         try {
             thread.execute(() -> run(task));
         } catch (RejectedExecutionException e) {
-            log.trace("task rejected after shutdown", e);
+            LOG.trace("task rejected after shutdown", e);
         }
     }
 
@@ -40,7 +40,7 @@ final class SessionThread {
         try {
             return thread.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            log.trace("task rejected after shutdown", e);
+            LOG.trace("task rejected after shutdown", e);
             return CompletableFuture.completedFuture(null);
         }
     }
@@ -50,7 +50,7 @@ final class SessionThread {
         try {
             task.run();
         } catch (Throwable e) {
-            log.error("internal error; the session continues if possible, please report this", e);
+            LOG.error("internal error; the session continues if possible, please report this", e);
         }
     }
 
