@@ -102,6 +102,10 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
+    <!-- '-DskipTests' also skips integration tests; Failsafe itself ignores it. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
+
     <!-- One javac argument each. The checks skip generated code. -->
     <errorprone.common>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.common>
     <errorprone.main>${errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.holdfast -XepOpt:NullAway:JSpecifyMode=true</errorprone.main>
@@ -144,6 +148,21 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-server</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-server-api</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-common</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-proto</artifactId>
         <version>${ratis.version}</version>
       </dependency>
       <dependency>
@@ -209,6 +228,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -645,6 +669,25 @@
                 </goals>
                 <configuration>
                   <failOnWarning>true</failOnWarning>
+                  <ignoreNonCompile>true</ignoreNonCompile>
+                  <!-- A narrower scope would remove a library that another dependency needs at run time. -->
+                  <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+                  <ignoredUnusedDeclaredDependencies>
+                    <!-- It contains only resources. -->
+                    <ignored>io.holdfast:holdfast-conf</ignored>
+                    <!-- Ratis' third-party jar contains a copy of it, which the analysis finds first. -->
+                    <ignored>org.jspecify:jspecify</ignored>
+                  </ignoredUnusedDeclaredDependencies>
+                  <ignoredUsedUndeclaredDependencies>
+                    <!-- Ratis chooses its version. -->
+                    <ignored>org.apache.ratis:ratis-thirdparty-misc</ignored>
+                    <!-- Only tests use these parts of declared libraries. -->
+                    <ignored>org.junit.jupiter</ignored>
+                    <ignored>junit:junit</ignored>
+                    <ignored>ch.qos.logback:logback-core</ignored>
+                    <ignored>org.apache.ratis:ratis-client</ignored>
+                    <ignored>com.fasterxml.jackson.core:jackson-annotations</ignored>
+                  </ignoredUsedUndeclaredDependencies>
                 </configuration>
               </execution>
             </executions>

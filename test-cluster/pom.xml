@@ -31,6 +31,14 @@
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
     <!-- For HoldfastExtension alone; the cluster can be used without JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

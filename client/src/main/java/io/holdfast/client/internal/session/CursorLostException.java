@@ -4,8 +4,8 @@ package io.holdfast.client.internal.session;
 import io.holdfast.client.errors.HoldfastException;
 
 /**
- * Signals that a cursor was lost with its connection, so that the read must start again. {@link
- * CommandExecutor#inOneInstant} handles it.
+ * Signals that a cursor was lost with its connection, so that the read must start again. {@code
+ * CommandExecutor.inOneInstant} handles it.
  */
 public final class CursorLostException extends HoldfastException {
     private static final long serialVersionUID = 1L;
