@@ -95,6 +95,9 @@
     <!-- Options that the profile 'coverage' adds to the JVMs of tests. -->
     <coverage.options/>
 
+    <!-- Most tests end before the second JIT compiler has saved the time that it takes. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+
     <!-- Phases that the profile 'quick' sets to none; a plugin bound to none is not even downloaded. -->
     <enforcer.phase>validate</enforcer.phase>
 
@@ -402,7 +405,7 @@
             <includes>
               <include>**/*Test.java</include>
             </includes>
-            <argLine>@{coverage.options} -Xmx1g</argLine>
+            <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
             </systemPropertyVariables>
@@ -419,7 +422,7 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
-            <argLine>@{coverage.options} -Xmx1g</argLine>
+            <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
             </systemPropertyVariables>

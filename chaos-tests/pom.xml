@@ -85,6 +85,7 @@
       <properties>
         <bounds.sizes>full</bounds.sizes>
         <bounds.left-out/>
+        <test.jit/>
       </properties>
     </profile>
   </profiles>

@@ -14,6 +14,11 @@
   <name>Holdfast: client</name>
   <description>The Java client</description>
 
+  <properties>
+    <!-- The tests of stack overflows need the small frames of fully compiled code. -->
+    <test.jit/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.holdfast</groupId>

@@ -29,7 +29,7 @@ final class DefaultCluster implements AutoCloseable {
     }
 
     static DefaultCluster start(ClusterPlan plan) {
-        ProcessCluster processes = ProcessCluster.start(plan);
+        ProcessCluster processes = ProcessCluster.start(Sizes.of(plan.shortLived(), plan));
         processes.keepFolder(true); // shows why a test failed
         try {
             return new DefaultCluster(processes);

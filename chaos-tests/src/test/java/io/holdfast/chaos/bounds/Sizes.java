@@ -9,7 +9,7 @@ final class Sizes {
 
     private Sizes() {}
 
-    static int of(int small, int full) {
+    static <T> T of(T small, T full) {
         return FULL ? full : small;
     }
 }
