@@ -41,17 +41,16 @@ final class EntryProgress {
 
     /** Called when the kernel has continued to end sessions, and serves waiters. */
     void endsDone(View view) {
-        timersFired(view);
         afterEnds = afterEnds == null ? note(view) : afterEnds;
+        afterTimers = afterTimers == null ? afterEnds : afterTimers;
     }
 
-    /** Called when that number of items is applied. */
+    /** Called when that number of items is applied. Phases that the entry has skipped share this snapshot. */
     void applied(long count, View view) {
-        endsDone(view);
-        beforeItems = beforeItems == null ? note(view) : beforeItems;
-        if (!items.containsKey(count)) {
-            items.put(count, note(view));
-        }
+        ProgressSnapshot now = items.computeIfAbsent(count, unused -> note(view));
+        beforeItems = beforeItems == null ? now : beforeItems;
+        afterEnds = afterEnds == null ? now : afterEnds;
+        afterTimers = afterTimers == null ? now : afterTimers;
     }
 
     void end(View view) {

@@ -2,14 +2,13 @@
 package io.holdfast.statemachine.world;
 
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.KeyScan;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class ProgressSnapshot {
     private final Map<RecordingStore.Reply, Waiter> parked = new HashMap<>();
     private final Map<Long, Long> dictSizes = new HashMap<>();
-    private final Set<Key> timers;
-    private final Set<Key> holdings;
-    private final Set<Key> handles;
-    private final Set<Key> deliveries;
-    private final Set<Key> outcomes;
-    private final Set<Key> ends;
-    private final Set<Key> served;
-    private final Set<Key> objects;
+    private final List<Key> timers;
+    private final List<Key> holdings;
+    private final List<Key> handles;
+    private final List<Key> deliveries;
+    private final List<Key> outcomes;
+    private final List<Key> ends;
+    private final List<Key> served;
+    private final List<Key> objects;
     private final Map<Long, Long> listWorks = new HashMap<>();
 
     /** Key of a waiter. */
@@ -39,24 +38,22 @@ final class ProgressSnapshot {
                         new Waiter(row.row().getObject(), row.row().getTicket())));
         view.scan(Tables.DICTS, Tables.DICTS.key(), Integer.MAX_VALUE)
                 .forEach(row -> dictSizes.put(row.key().number(0), row.row().getSize()));
-        timers = keys(view, Tables.TIMERS);
-        holdings = keys(view, Tables.HOLDINGS);
-        handles = keys(view, Tables.HANDLES);
-        deliveries = keys(view, Tables.QUEUE_DELIVERIES);
-        outcomes = keys(view, Tables.REPLIES);
-        ends = keys(view, Tables.SESSION_ENDS);
-        served = keys(view, Tables.SERVED);
-        objects = keys(view, Tables.OBJECTS);
+        timers = KeyScan.keys(view, Tables.TIMERS);
+        holdings = KeyScan.keys(view, Tables.HOLDINGS);
+        handles = KeyScan.keys(view, Tables.HANDLES);
+        deliveries = KeyScan.keys(view, Tables.QUEUE_DELIVERIES);
+        outcomes = KeyScan.keys(view, Tables.REPLIES);
+        ends = KeyScan.keys(view, Tables.SESSION_ENDS);
+        served = KeyScan.keys(view, Tables.SERVED);
+        objects = KeyScan.keys(view, Tables.OBJECTS);
         view.scan(Tables.LISTS, Tables.LISTS.key(), Integer.MAX_VALUE).stream()
                 .filter(row -> row.row().hasWork())
                 .forEach(row ->
                         listWorks.put(row.key().number(0), row.row().getWork().getSize()));
     }
 
-    private static Set<Key> keys(View view, Table<?> table) {
-        return view.scan(table, table.key(), Integer.MAX_VALUE).stream()
-                .map(View.Row::key)
-                .collect(Collectors.toCollection(HashSet::new));
+    private static boolean contains(List<Key> sorted, Key key) {
+        return Collections.binarySearch(sorted, key) >= 0;
     }
 
     /** Returns whether the command waits for any object. */
@@ -78,7 +75,7 @@ final class ProgressSnapshot {
     }
 
     boolean exists(long object) {
-        return objects.contains(Tables.OBJECTS.key(object));
+        return contains(objects, Tables.OBJECTS.key(object));
     }
 
     /** Returns whether the command waits for the same object as in the model. */
@@ -94,32 +91,32 @@ final class ProgressSnapshot {
                 : parked.get(new RecordingStore.Reply(wait.session(), wait.sequence()));
         return waiter != null
                 && waiter.object() == alarm.object()
-                && timers.contains(Tables.TIMERS.key(alarm.deadline(), alarm.object(), waiter.ticket()));
+                && contains(timers, Tables.TIMERS.key(alarm.deadline(), alarm.object(), waiter.ticket()));
     }
 
     boolean holds(long session, long object) {
-        return holdings.contains(Tables.HOLDINGS.key(session, object));
+        return contains(holdings, Tables.HOLDINGS.key(session, object));
     }
 
     boolean hasHandle(long session, long object) {
-        return handles.contains(Tables.HANDLES.key(session, object));
+        return contains(handles, Tables.HANDLES.key(session, object));
     }
 
     boolean isDelivered(long contents, long session, long order) {
-        return deliveries.contains(Tables.QUEUE_DELIVERIES.key(contents, session, order));
+        return contains(deliveries, Tables.QUEUE_DELIVERIES.key(contents, session, order));
     }
 
     /** Returns whether the outcome of the command is stored. */
     boolean isKept(long session, long sequence) {
-        return outcomes.contains(Tables.REPLIES.key(session, sequence));
+        return contains(outcomes, Tables.REPLIES.key(session, sequence));
     }
 
     boolean isEnding(long session) {
-        return ends.contains(Tables.SESSION_ENDS.key(session));
+        return contains(ends, Tables.SESSION_ENDS.key(session));
     }
 
     boolean isServed(long object) {
-        return served.contains(Tables.SERVED.key(object));
+        return contains(served, Tables.SERVED.key(object));
     }
 
     /** Returns the number of entries of the dict; null if it is deleted. */
