@@ -17,8 +17,11 @@ public final class EntryPace {
     static final int MOST_UNITS = 20_000;
     /** Minimum budget. With a smaller one, writing and syncing an entry would take longer than applying it. */
     static final int LEAST_UNITS = 2_000;
-    /** Minimum work of an entry whose time is measured. Smaller entries spend most of their time on other tasks. */
-    private static final long MEASURED_UNITS = 1_000;
+    /**
+     * Minimum work of an entry whose time is measured. Smaller entries spend most of their time on other tasks. A long
+     * command that runs alone uses 3/10 of each budget. Such entries must count, or a small budget would never grow.
+     */
+    private static final long MEASURED_UNITS = LEAST_UNITS / 4;
 
     private final LongSupplier nanoTime;
     private long begun;

@@ -52,8 +52,21 @@ class EntryPaceTest {
     }
 
     @Test
+    void leastBudget_growsAgain_whileALongCommandUsesOnlyItsShare() {
+        entry(20_000, Duration.ofSeconds(1));
+        assertThat(pace.units()).isEqualTo(EntryPace.LEAST_UNITS);
+
+        for (int i = 0; i < 100; i++) {
+            long work = pace.units() * 3L / 10;
+            entry(work, Duration.ofNanos(work * 500));
+        }
+
+        assertThat(pace.units()).isEqualTo(EntryPace.MOST_UNITS);
+    }
+
+    @Test
     void entriesWithLittleWork_showNothing() {
-        entry(999, Duration.ofSeconds(1));
+        entry(499, Duration.ofSeconds(1));
 
         assertThat(pace.units()).isEqualTo(20_000);
     }
