@@ -9,6 +9,7 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.Selection;
 import java.util.Collections;
+import java.util.function.IntToLongFunction;
 
 /**
  * Chunks of the cells of an array, with 64 bits per cell. A chunk without a row has only zeros, because none of its
@@ -19,6 +20,8 @@ import java.util.Collections;
 final class ArrayChunks {
     /** Number of cells per chunk. The last chunk of an array may have fewer. */
     private static final int CHUNK_CELLS = 1_024;
+
+    private static final ArrayChunkRow ZEROS = zeros(CHUNK_CELLS);
 
     private final View view;
     private final ObjectId object;
@@ -44,14 +47,14 @@ final class ArrayChunks {
         return bits;
     }
 
-    /** Writes the selected cells, in the order of the selection. */
-    void write(Rows rows, Selection cells, long[] bits) {
+    /** Writes the selected cells. The function returns the bits of a cell by its place in the selection. */
+    void write(Rows rows, Selection cells, IntToLongFunction bits) {
         int place = 0;
-        while (place < bits.length) {
+        while (place < cells.count()) {
             long chunk = chunk(cells.at(place));
             ArrayChunkRow.Builder row = chunkToChange(chunk);
-            for (; place < bits.length && chunk(cells.at(place)) == chunk; place++) {
-                row.setCells(cell(cells.at(place)), bits[place]);
+            for (; place < cells.count() && chunk(cells.at(place)) == chunk; place++) {
+                row.setCells(cell(cells.at(place)), bits.applyAsLong(place));
             }
             rows.upsert(Tables.ARRAY_CHUNKS, key(chunk), row.build());
         }
@@ -63,7 +66,13 @@ final class ArrayChunks {
             return row.toBuilder();
         }
         int cells = (int) Math.min(CHUNK_CELLS, length - chunk * CHUNK_CELLS);
-        return ArrayChunkRow.newBuilder().addAllCells(Collections.nCopies(cells, 0L));
+        return (cells == CHUNK_CELLS ? ZEROS : zeros(cells)).toBuilder();
+    }
+
+    private static ArrayChunkRow zeros(int cells) {
+        return ArrayChunkRow.newBuilder()
+                .addAllCells(Collections.nCopies(cells, 0L))
+                .build();
     }
 
     private static long chunk(long index) {

@@ -84,8 +84,8 @@ public final class ArrayMachine implements KindMachine {
         }
         Change change = operation.apply(new TypedCell(array.codec().typecode(), array.get(index), ArrayMachine::reply));
         if (change.update() != null) {
-            long[] bits = {array.codec().encode(change.update())};
-            array.chunks().write(context.rows(), array.cell(index), bits);
+            long bits = array.codec().encode(change.update());
+            array.chunks().write(context.rows(), array.cell(index), place -> bits);
         }
         return change.outcome();
     }

@@ -71,7 +71,10 @@ record CellCodec(CellType typecode) {
 
     private @Nullable CommandOutcome outOfRange(Cells cells) {
         boolean unsigned = cells.hasUnsigned();
-        for (long number : integers(cells)) {
+        IntToLongFunction numbers = integers(cells);
+        int count = count(cells);
+        for (int i = 0; i < count; i++) {
+            long number = numbers.applyAsLong(i);
             if (!typecode.holds(number, unsigned)) {
                 return typecode.outOfRange(CellType.integer(number, unsigned));
             }
@@ -79,39 +82,34 @@ record CellCodec(CellType typecode) {
         return null;
     }
 
-    /** Returns the bits of cells that fit the typecode. Each is converted as a single value is. */
-    long[] encode(Cells cells) {
+    /**
+     * Returns the bits of cells that fit the typecode, by their place. Each is converted as a single value is. An array
+     * of all bits would take up to 8 MiB.
+     */
+    IntToLongFunction encode(Cells cells) {
         return switch (cells.getCellsCase()) {
             case INTEGERS, UNSIGNED -> typecode.family() == Family.REAL ? reals(cells) : integers(cells);
-            case REALS -> toArray(count(cells), i -> bits(cells.getReals().getValues(i)));
-            case TEXT -> cells.getText().codePoints().asLongStream().toArray();
+            case REALS -> i -> bits(cells.getReals().getValues(i));
+            case TEXT -> {
+                int[] codePoints = cells.getText().codePoints().toArray();
+                yield i -> codePoints[i];
+            }
             case CELLS_NOT_SET -> throw new IllegalArgumentException("no cells");
         };
     }
 
-    private long[] reals(Cells integers) {
-        long[] numbers = integers(integers);
+    private IntToLongFunction reals(Cells integers) {
+        IntToLongFunction numbers = integers(integers);
         boolean unsigned = integers.hasUnsigned();
-        return toArray(
-                numbers.length, i -> bits(CellType.integer(numbers[i], unsigned).doubleValue()));
+        return i -> bits(CellType.integer(numbers.applyAsLong(i), unsigned).doubleValue());
     }
 
     private long bits(double number) {
         return Double.doubleToLongBits(typecode.rounded(number));
     }
 
-    private static long[] integers(Cells cells) {
-        return cells.hasUnsigned()
-                ? toArray(count(cells), cells.getUnsigned()::getValues)
-                : toArray(count(cells), cells.getIntegers()::getValues);
-    }
-
-    private static long[] toArray(int count, IntToLongFunction element) {
-        long[] array = new long[count];
-        for (int i = 0; i < count; i++) {
-            array[i] = element.applyAsLong(i);
-        }
-        return array;
+    private static IntToLongFunction integers(Cells cells) {
+        return cells.hasUnsigned() ? cells.getUnsigned()::getValues : cells.getIntegers()::getValues;
     }
 
     /** Returns the cells with these bits. */

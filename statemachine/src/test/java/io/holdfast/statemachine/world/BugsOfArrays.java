@@ -36,7 +36,7 @@ final class BugsOfArrays {
                         """
                         CommandOutcome refusal = array.codec().refusal(command.getCells());
                         if (refusal != null) {
-                            array.chunks().write(context.rows(), selected, new long[(int) selected.count()]);
+                            array.chunks().write(context.rows(), selected, place -> 0);
                         """),
                 SeededBug.of(
                         "the chunks of a deleted array are not swept",
