@@ -13,11 +13,13 @@ import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hundreds of values of 1000 KiB, which one log entry once wrote, removed or returned together. */
@@ -74,6 +76,23 @@ class LargeValuesIT {
         }
         cluster.requireUnharmed();
         cluster.requireReplay();
+    }
+
+    /** A key of 60 KiB with many small parts takes about 1 MiB of heap, and the cache of rows must count that. */
+    @Test
+    @Tag("nightly")
+    void keysWithManyParts_doNotFillTheHeap() {
+        int keys = 900;
+        List<Object> parts = Collections.nCopies(15_000, List.of());
+        try (HoldfastClient client = cluster.connect()) {
+            SharedDict<List<Object>, Long> dict = client.dict("keys");
+            for (long i = 0; i < keys; i++) {
+                dict.put(List.of(i, parts), i);
+            }
+            assertThat(dict.size()).isEqualTo(keys);
+            assertThat(dict.keySet().iterator().next()).isEqualTo(List.of(0L, parts));
+        }
+        cluster.requireUnharmed();
     }
 
     /** The unread results of all clients have a limit. The node ends sessions that do not read, and continues. */

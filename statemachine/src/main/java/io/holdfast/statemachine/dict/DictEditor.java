@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
@@ -200,8 +201,15 @@ final class DictEditor {
         }
     }
 
+    /** Returns the next expired keys. Their bytes are bounded too, because a large key costs as much as many rows. */
     private List<View.Row<DictExpiryRow>> due(Key from, Key to) {
-        return context.rows().scan(Tables.DICT_EXPIRIES, from, to, context.affordableRows(ENTRY_WORK, EXPIRED_AT_ONCE));
+        return context.rows()
+                .scan(
+                        Tables.DICT_EXPIRIES,
+                        from,
+                        to,
+                        context.affordableRows(ENTRY_WORK, EXPIRED_AT_ONCE),
+                        Limits.KEY_BYTES);
     }
 
     /** Replaces the timer; 0 disarms it. */

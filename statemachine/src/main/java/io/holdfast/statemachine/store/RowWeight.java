@@ -5,7 +5,10 @@ import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.rows.BacklogRow;
 import io.holdfast.statemachine.rows.DictEntryRow;
+import io.holdfast.statemachine.rows.DictExpiryRow;
+import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.NamespaceAttributeRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
@@ -27,22 +30,32 @@ final class RowWeight {
 
     /** Returns the approximate heap size of a row with that many serialized bytes. */
     static long of(MessageLite row, int bytes) {
+        return row instanceof Outcome || row instanceof WaiterRow || row instanceof BacklogRow
+                ? bytes * MAX_FACTOR
+                : bytes + VALUE_BYTES * storedValues(row);
+    }
+
+    /** Returns the number of values in a row of an object's contents, including nested ones; 0 for other rows. */
+    static long storedValues(MessageLite row) {
         if (row instanceof DictEntryRow entry) {
-            return bytes + VALUE_BYTES * values(entry.getValue());
+            return values(entry.getValue());
+        }
+        if (row instanceof DictOrderRow order) {
+            return values(order.getKey());
+        }
+        if (row instanceof DictExpiryRow expiry) {
+            return values(expiry.getKey());
         }
         if (row instanceof ListNodeRow node) {
-            return bytes + VALUE_BYTES * values(node.getElementsList());
+            return values(node.getElementsList());
         }
         if (row instanceof QueueItemRow item) {
-            return bytes + VALUE_BYTES * values(item.getValue());
+            return values(item.getValue());
         }
         if (row instanceof NamespaceAttributeRow attribute) {
-            return bytes + VALUE_BYTES * values(attribute.getValue());
+            return values(attribute.getValue());
         }
-        if (row instanceof ValueRow value) {
-            return bytes + VALUE_BYTES * values(value.getValue());
-        }
-        return row instanceof Outcome || row instanceof WaiterRow ? bytes * MAX_FACTOR : bytes;
+        return row instanceof ValueRow value ? values(value.getValue()) : 0;
     }
 
     private static long values(List<Value> values) {

@@ -24,6 +24,8 @@ public final class Rows implements View {
     private static final int CHANGE_BYTES_PER_UNIT = 64;
     /** Bytes of a row that is read per additional unit. */
     private static final int READ_BYTES_PER_UNIT = 1 << 10;
+    /** Values of a large row that is read per additional unit. Parsing them takes far longer than copying bytes. */
+    private static final int READ_VALUES_PER_UNIT = 8;
 
     private final Store store;
     private final RowCache cache = new RowCache(CACHE_BYTES);
@@ -77,12 +79,14 @@ public final class Rows implements View {
     }
 
     private <R extends MessageLite> @Nullable R counted(@Nullable R row) {
-        work += row == null ? 1 : readWork(row.getSerializedSize());
+        work += row == null ? 1 : readWork(row, row.getSerializedSize());
         return row;
     }
 
-    private static long readWork(int bytes) {
-        return 1L + bytes / READ_BYTES_PER_UNIT;
+    private static long readWork(MessageLite row, int bytes) {
+        return bytes < READ_BYTES_PER_UNIT
+                ? 1
+                : 1L + bytes / READ_BYTES_PER_UNIT + RowWeight.storedValues(row) / READ_VALUES_PER_UNIT;
     }
 
     private <R extends MessageLite> @Nullable R find(Table<R> table, Key key, boolean isKept) {
@@ -122,15 +126,16 @@ public final class Rows implements View {
                 int order = change == null ? 1 : storedKey == null ? -1 : change.compareTo(storedKey);
                 if (order > 0 && storedKey != null) {
                     byte[] row = stored.value();
-                    found.add(new Row<>(storedKey, table.parse(row)));
+                    R parsed = table.parse(row);
+                    found.add(new Row<>(storedKey, parsed));
                     bytes += row.length;
-                    work += readWork(row.length);
+                    work += readWork(parsed, row.length);
                 } else if (change != null) {
                     MessageLite row = changes.require(change).row();
                     if (row != null) {
                         found.add(new Row<>(change, cast(row)));
                         bytes += row.getSerializedSize();
-                        work += readWork(row.getSerializedSize());
+                        work += readWork(row, row.getSerializedSize());
                     }
                 }
                 change = order <= 0 ? next(changed) : change;

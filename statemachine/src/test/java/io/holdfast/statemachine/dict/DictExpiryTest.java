@@ -166,6 +166,22 @@ class DictExpiryTest {
     }
 
     @Test
+    void largeKeysOfOneTime_expireOverSeveralEntries() {
+        for (int i = 0; i < 10; i++) {
+            script.call(
+                    script.session("a"),
+                    DictDsl.living(
+                            DictDsl.put(
+                                    script.object("D"), TestValues.text(i + "k".repeat(40_000)), TestValues.integer(i)),
+                            5));
+        }
+        for (int left = 8; left >= 0; left -= 2) {
+            script.tick(5);
+            assertThat(rows(Tables.DICT_ENTRIES)).isEqualTo(left);
+        }
+    }
+
+    @Test
     void restartedNode_goesOnWaiting() {
         script.play("""
                 a dict.put D 'a' 1 ttl 5s              | a done

@@ -3,6 +3,8 @@ package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.MapEntry;
@@ -13,6 +15,7 @@ import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.NameRow;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RowWeightTest {
@@ -46,5 +49,56 @@ class RowWeightTest {
         Value text = TestValues.text("x".repeat(100_000));
         assertThat(times(DictEntryRow.newBuilder().setValue(text).build())).isBetween(1.0, 1.01);
         assertThat(times(NameRow.newBuilder().setObject(1L << 40).build())).isEqualTo(1);
+    }
+
+    @Test
+    void readOfManySmallValues_isMoreWorkThanItsBytes_withAndWithoutTheCache() {
+        MemoryStore store = new MemoryStore();
+        Key key = Tables.DICT_ENTRIES.key(1);
+        Rows cached = new Rows(store);
+        cached.insert(
+                Tables.DICT_ENTRIES,
+                key,
+                DictEntryRow.newBuilder().setValue(NUMBERS).build());
+        cached.commit();
+        Rows restarted = new Rows(store);
+        Rows scanning = new Rows(store);
+
+        cached.require(Tables.DICT_ENTRIES, key);
+        restarted.require(Tables.DICT_ENTRIES, key);
+        scanning.scan(Tables.DICT_ENTRIES, key, 1);
+
+        assertThat(cached.work())
+                .isGreaterThan(1_000)
+                .isEqualTo(restarted.work())
+                .isLessThan(scanning.work());
+    }
+
+    /** A row that is too light lets the cache fill the heap of every node, again after each restart. */
+    @Test
+    void rowsOfAllTables_countTheirValues() {
+        for (Table<?> table : Tables.all()) {
+            Message row = withNumbers(((Message) table.parse(new byte[0])).toBuilder());
+            if (row != null && table != Tables.OBJECTS) { // it stores parameters without their initial values
+                assertThat(times(row)).as(table.name()).isGreaterThan(10);
+            }
+        }
+    }
+
+    /** Returns the message with {@link #NUMBERS} in its first value, at any depth; null if it cannot have one. */
+    private static Message withNumbers(Message.Builder message) {
+        if (message instanceof Value.Builder) {
+            return NUMBERS;
+        }
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            Message part = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    ? withNumbers(message.newBuilderForField(field))
+                    : null;
+            if (part != null) {
+                return message.setField(field, field.isRepeated() ? List.of(part) : part)
+                        .build();
+            }
+        }
+        return null;
     }
 }
