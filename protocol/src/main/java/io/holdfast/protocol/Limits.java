@@ -20,7 +20,7 @@ public final class Limits {
     /** Maximum number of waiting commands of one session. */
     public static final int WAITS_PER_SESSION = 100_000;
     /** Number of waiting commands of a session from which on the server reports each one as parked. */
-    public static final int WAITS_UNTOLD = 256;
+    public static final int UNREPORTED_WAITS = 256;
     /**
      * Maximum number of outcomes of one session that the client has not acknowledged. All waiting commands may complete
      * at the same time.
@@ -44,13 +44,16 @@ public final class Limits {
      * Maximum number of dict entries that one command writes. The state machine first reads each of them. The log of an
      * older release may contain commands with {@link #BULK_VALUES} entries; they are applied in the same way.
      */
-    public static final int UPDATE_ENTRIES = 4_000;
+    public static final int UPDATE_ENTRIES = 2_000;
     /** Maximum number of outcomes that one command acknowledges. */
     public static final int ACKNOWLEDGED_PER_COMMAND = 8_192;
     /** Maximum number of references to objects in all values that one command stores. */
     public static final int REFERENCES_PER_COMMAND = 4_096;
-    /** Maximum number of deliveries of one queue that one session has. */
-    public static final int DELIVERIES_PER_SESSION = 10_000;
+    /**
+     * Maximum number of deliveries of one queue that one session has. One command can receive or return all of them in
+     * one step, which changes two rows for each.
+     */
+    public static final int DELIVERIES_PER_SESSION = 4_000;
     /**
      * Approximate maximum size of these deliveries in bytes. All of them return at the same time when the session ends.
      */

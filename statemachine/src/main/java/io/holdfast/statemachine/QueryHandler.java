@@ -23,6 +23,9 @@ import java.util.List;
 
 /** Answers queries. An answer depends on the state and the query alone. */
 final class QueryHandler {
+    /** Maximum number of names of a page, even if the query allows more: each needs a read, which delays the log. */
+    private static final int PAGE_NAMES = 1_000;
+
     private final Kinds kinds;
 
     QueryHandler(Kinds kinds) {
@@ -73,12 +76,13 @@ final class QueryHandler {
                     RefusalCode.INVALID_ARGUMENT,
                     "A page has 1 to " + Limits.PAGE_ROWS + " names, not " + query.getLimit() + ".");
         }
+        int limit = Math.min(query.getLimit(), PAGE_NAMES);
         Key prefix = Tables.NAMES.key(query.getPrefix());
         Key from = query.getAfter().isEmpty()
                 ? prefix
                 : Tables.NAMES.key(query.getAfter()).next();
-        List<View.Row<NameRow>> rows = view.scan(
-                Tables.NAMES, from.compareTo(prefix) < 0 ? prefix : from, prefix.afterPrefix(), query.getLimit());
+        List<View.Row<NameRow>> rows =
+                view.scan(Tables.NAMES, from.compareTo(prefix) < 0 ? prefix : from, prefix.afterPrefix(), limit);
         NamesAnswer.Builder names = NamesAnswer.newBuilder();
         for (View.Row<NameRow> row : rows) {
             ObjectId object = new ObjectId(row.row().getObject());
@@ -87,7 +91,7 @@ final class QueryHandler {
                     .setObject(object.value())
                     .setKind(ObjectRegistry.require(view, object).getKind()));
         }
-        if (rows.size() == query.getLimit()) {
+        if (rows.size() == limit) {
             names.setNext(rows.get(rows.size() - 1).key().text(0));
         }
         return Answer.newBuilder().setNames(names);

@@ -74,6 +74,15 @@ class QueryHandlerTest {
     }
 
     @Test
+    void list_ofManyNames_hasBoundedPages() {
+        for (int i = 0; i < 1_001; i++) {
+            script.play("a open e" + i + " event | a created");
+        }
+        assertThat(page("", "", Limits.PAGE_ROWS).getNames().getObjectsCount()).isEqualTo(1_000);
+        assertThat(list("", Limits.PAGE_ROWS)).hasSize(1_001);
+    }
+
+    @Test
     void list_afterANameOutsideThePrefix_keepsToThePrefix() {
         script.play("a open a event | a created\na open b event | a created\na open c event | a created");
         assertThat(page("b", "a", 10).getNames().getObjectsList())

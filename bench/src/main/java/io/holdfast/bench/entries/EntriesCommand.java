@@ -44,17 +44,18 @@ public final class EntriesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         boolean kept = true;
-        System.out.printf("%-44s %10s %12s %12s%n", "case", "entries", "longest ms", "total ms");
+        System.out.printf("%-44s %10s %12s %12s %12s%n", "case", "entries", "longest ms", "without GC", "total ms");
         for (EntryCase each : EntryCase.values()) {
             if (each.label().contains(only)) {
                 warmUp(each);
                 Entries entries = measure(each, size);
                 System.out.printf(
                         Locale.ROOT,
-                        "%-44s %10d %12.1f %12.1f%n",
+                        "%-44s %10d %12.1f %12.1f %12.1f%n",
                         each.label(),
-                        entries.nanos().size(),
+                        entries.timings().size(),
                         entries.longestMillis(),
+                        entries.longestUnpausedMillis(),
                         entries.totalMillis());
                 kept &= boundMillis == 0 || entries.longestMillis() <= boundMillis;
             }

@@ -47,6 +47,7 @@ import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogItem;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -120,12 +121,12 @@ enum EntryCase {
         long queue = bed.openObject(session, queue());
         return bed.settle(session, Commands.put(queue, Commands.integer(1), 10_000));
     }),
-    DELIVERIES_RETURNED("10,000 deliveries come back", (bed, size) -> {
+    DELIVERIES_RETURNED("4,000 deliveries come back", (bed, size) -> {
         long session = bed.openSession();
         long queue = bed.openObject(session, queue());
         bed.settle(session, Commands.put(queue, Commands.integer(1), 10_000));
         long consumer = bed.openSession();
-        bed.fill(consumer, 10_000, i -> Commands.get(queue, 1, true));
+        bed.fill(consumer, Limits.DELIVERIES_PER_SESSION, i -> Commands.get(queue, 1, true));
         return bed.settle(List.of(close(consumer)));
     }),
     QUEUE_GET_MANY("take 10,000 items at once", (bed, size) -> {
@@ -133,12 +134,12 @@ enum EntryCase {
         long queue = filledQueue(bed, session, size);
         return bed.settle(session, Commands.get(queue, 10_000, false));
     }),
-    DELIVER_MANY("receive 10,000 items at once", (bed, size) -> {
+    DELIVER_MANY("receive 4,000 items at once", (bed, size) -> {
         long session = bed.openSession();
         long queue = filledQueue(bed, session, size);
         return bed.settle(session, Commands.get(queue, 10_000, true));
     }),
-    ACKNOWLEDGE_MANY("acknowledge 10,000 deliveries at once", (bed, size) -> {
+    ACKNOWLEDGE_MANY("acknowledge 4,000 deliveries at once", (bed, size) -> {
         long session = bed.openSession();
         long queue = filledQueue(bed, session, size);
         List<Long> all = deliverAll(bed, session, queue);
@@ -148,7 +149,7 @@ enum EntryCase {
                         queue,
                         QueueCommand.newBuilder().setAck(QueueAck.newBuilder().addAllIds(all))));
     }),
-    GIVE_BACK_MANY("give 10,000 deliveries back at once", (bed, size) -> {
+    GIVE_BACK_MANY("give 4,000 deliveries back at once", (bed, size) -> {
         long session = bed.openSession();
         long queue = filledQueue(bed, session, size);
         List<Long> all = deliverAll(bed, session, queue);
@@ -209,11 +210,11 @@ enum EntryCase {
         }
         return bed.settle(items);
     }),
-    DICT_UPDATE("update a dict with 4,000 entries", (bed, size) -> {
+    DICT_UPDATE("update a dict with 2,000 entries", (bed, size) -> {
         long session = bed.openSession();
         long dict = bed.openObject(session, dict());
         bed.fill(session, size / 400, i -> Commands.update(dict, i * 4_000L, 4_000));
-        return bed.settle(session, Commands.update(dict, size / 2, 4_000));
+        return bed.settle(session, Commands.update(dict, size / 2, Limits.UPDATE_ENTRIES));
     }),
     DICT_CLEARED("clear a dict", (bed, size) -> {
         long session = bed.openSession();
@@ -223,6 +224,22 @@ enum EntryCase {
                 session,
                 Command.newBuilder()
                         .setDict(DictCommand.newBuilder().setObject(dict).setClear(DictClear.getDefaultInstance())));
+    }),
+    // The size is fixed: a smaller value would stay in the cache, and the warm-up would never parse it.
+    DICT_COMPARE_NESTED("compare values of 200,000 parts", (bed, size) -> {
+        long session = bed.openSession();
+        long dict = bed.openObject(session, dict());
+        DictCommand.Builder command = DictCommand.newBuilder().setObject(dict);
+        command.getPutBuilder()
+                .setKey(Commands.integer(0))
+                .getValueBuilder()
+                .getListBuilder()
+                .addAllElements(Collections.nCopies(200_000, Commands.integer(1)));
+        bed.settle(session, Command.newBuilder().setDict(command));
+        command.getRemoveBuilder().setKey(Commands.integer(0)).setExpected(Commands.integer(0));
+        return bed.settle(IntStream.range(0, 40)
+                .mapToObj(i -> bed.item(session, Command.newBuilder().setDict(command)))
+                .toList());
     }),
     DICT_REMOVE_LARGE("remove values of 1000 KiB", (bed, size) -> {
         long session = bed.openSession();

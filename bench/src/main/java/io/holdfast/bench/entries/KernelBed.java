@@ -15,9 +15,10 @@ import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.store.RocksStore;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +39,8 @@ final class KernelBed implements AutoCloseable {
     /** Sessions that one item ends, as the gateway makes them. */
     static final int SESSIONS_PER_ITEM = 500;
 
+    private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
+
     private final RocksStore store;
     private final Kernel kernel;
     private final EntryPace pace = new EntryPace(System::nanoTime);
@@ -45,14 +48,24 @@ final class KernelBed implements AutoCloseable {
     private long now;
     private int names;
 
-    /** The times that the entries of one measurement took, in nanoseconds. */
-    record Entries(List<Long> nanos) {
+    /** Time of one entry, and the part of it in which the garbage collector paused the JVM. */
+    record Timing(double millis, long pausedMillis) {}
+
+    /** Times of the entries of one measurement. */
+    record Entries(List<Timing> timings) {
         double longestMillis() {
-            return Collections.max(nanos) / 1e6;
+            return timings.stream().mapToDouble(Timing::millis).max().orElseThrow();
+        }
+
+        double longestUnpausedMillis() {
+            return timings.stream()
+                    .mapToDouble(each -> each.millis() - each.pausedMillis())
+                    .max()
+                    .orElseThrow();
         }
 
         double totalMillis() {
-            return nanos.stream().mapToLong(Long::longValue).sum() / 1e6;
+            return timings.stream().mapToDouble(Timing::millis).sum();
         }
     }
 
@@ -127,28 +140,39 @@ final class KernelBed implements AutoCloseable {
 
     /** Applies an entry with these items, and empty entries until no work is left. */
     Entries settle(List<LogItem> items) {
-        List<Long> nanos = new ArrayList<>();
-        long began = System.nanoTime();
-        ApplyResult applied = apply(items);
-        nanos.add(System.nanoTime() - began);
+        List<Timing> timings = new ArrayList<>();
+        ApplyResult applied = timed(timings, items, ApplyListener.NONE);
         while (applied.isUnfinished()) {
-            began = System.nanoTime();
-            applied = apply(List.of());
-            nanos.add(System.nanoTime() - began);
+            applied = timed(timings, List.of(), ApplyListener.NONE);
         }
-        return new Entries(nanos);
+        return new Entries(timings);
+    }
+
+    private ApplyResult timed(List<Timing> timings, List<LogItem> items, ApplyListener listener) {
+        long began = System.nanoTime();
+        long pausedBefore = pausedMillis();
+        ApplyResult applied = apply(items, listener);
+        long paused = pausedMillis() - pausedBefore;
+        timings.add(new Timing((System.nanoTime() - began) / 1e6, paused));
+        return applied;
+    }
+
+    private static long pausedMillis() {
+        return COLLECTORS.stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
     }
 
     /** Answers the query as often as one entry may answer long queries. */
     Entries answer(Query.Builder query) {
         Query asked = query.build();
-        long began = System.nanoTime();
-        apply(List.of(), (position, context) -> {
+        List<Timing> timings = new ArrayList<>();
+        timed(timings, List.of(), (position, context) -> {
             for (int i = 0; i < LONG_QUERIES_AN_ENTRY; i++) {
                 requireAnswered(kernel.answer(context, asked));
             }
         });
-        return new Entries(List.of(System.nanoTime() - began));
+        return new Entries(timings);
     }
 
     private static void requireAnswered(Answer answer) {

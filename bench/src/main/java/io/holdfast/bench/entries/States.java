@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.entries;
 
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.BarrierParameters;
 import io.holdfast.protocol.v1.DictParameters;
 import io.holdfast.protocol.v1.EventParameters;
@@ -35,10 +36,10 @@ final class States {
         return queue;
     }
 
-    /** Lets the session receive 10,000 items of the queue, and returns the ids of the deliveries. */
+    /** Lets the session receive as many items as it may, and returns the ids of the deliveries. */
     static List<Long> deliverAll(KernelBed bed, long session, long queue) {
-        bed.fill(session, 20, i -> Commands.get(queue, 500, true));
-        return LongStream.rangeClosed(1, 10_000).boxed().toList();
+        bed.fill(session, Limits.DELIVERIES_PER_SESSION / 500, i -> Commands.get(queue, 500, true));
+        return LongStream.rangeClosed(1, Limits.DELIVERIES_PER_SESSION).boxed().toList();
     }
 
     static LogItem close(long session) {

@@ -163,11 +163,11 @@ class ReferenceCountTest {
         assertThat(admission.admit(command).getRefused().getBound()).isEqualTo("references-per-command");
     }
 
-    /** Returns entries with three values each, because an update writes fewer entries than the limit of references. */
+    /** Returns entries with five values each, because an update writes fewer entries than the limit of references. */
     private static List<MapEntry> entriesOfLists(List<Value> values) {
         List<Value> lists = new ArrayList<>();
-        for (int from = 0; from < values.size(); from += 3) {
-            lists.add(list(values.subList(from, Math.min(values.size(), from + 3))));
+        for (int from = 0; from < values.size(); from += 5) {
+            lists.add(list(values.subList(from, Math.min(values.size(), from + 5))));
         }
         return entries(lists);
     }

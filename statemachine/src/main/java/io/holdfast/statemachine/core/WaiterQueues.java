@@ -121,7 +121,7 @@ public final class WaiterQueues {
                 .setSince(context.now())
                 .setDeadline(timeoutNanos == null ? 0 : context.timers().deadlineIn(timeoutNanos));
         context.sessions().countWaiting(session, +1);
-        if (Sessions.waiting(context.rows(), session) > Limits.WAITS_UNTOLD) {
+        if (Sessions.waiting(context.rows(), session) > Limits.UNREPORTED_WAITS) {
             context.result().addParked(session, context.sequence());
         }
         return join(object, queue, context.revision(), row);

@@ -29,7 +29,7 @@ final class DictQueryHandler {
     /** Rows that are read at once while a page is filled. */
     private static final int CHUNK_ROWS = 100;
     /** Maximum number of entries of a page, even if the query allows more: each needs a read, which delays the log. */
-    private static final int PAGE_ENTRIES = 2_000;
+    private static final int PAGE_ENTRIES = 1_000;
 
     private DictQueryHandler() {}
 
@@ -76,7 +76,7 @@ final class DictQueryHandler {
         while (entries.getEntriesCount() < max && bytes < Limits.PAGE_BYTES) {
             int wanted = Math.min(CHUNK_ROWS, max - entries.getEntriesCount());
             Key from = Tables.DICT_ORDER.key(dict.getContents(), after).next();
-            List<View.Row<DictOrderRow>> rows = view.scan(Tables.DICT_ORDER, from, end, wanted);
+            List<View.Row<DictOrderRow>> rows = view.scan(Tables.DICT_ORDER, from, end, wanted, Limits.KEY_BYTES);
             for (View.Row<DictOrderRow> row : rows) {
                 MapEntry entry = entry(view, dict, row.row().getKey());
                 entries.addEntries(entry);
@@ -86,12 +86,16 @@ final class DictQueryHandler {
                     break;
                 }
             }
-            if (rows.size() < wanted) {
+            if (rows.size() < wanted && bytes(rows) < Limits.KEY_BYTES) {
                 after = bytes >= Limits.PAGE_BYTES ? after : 0;
                 break;
             }
         }
         return answer(DictAnswer.newBuilder().setEntries(entries.setNext(after)));
+    }
+
+    private static long bytes(List<View.Row<DictOrderRow>> rows) {
+        return rows.stream().mapToLong(row -> row.row().getSerializedSize()).sum();
     }
 
     private static MapEntry entry(View view, DictRow dict, Value key) {

@@ -207,8 +207,8 @@ public final class QueueMachine implements KindMachine {
         if (problem != null) {
             return CommandOutcome.malformed(problem);
         }
-        QueueFound found =
-                QueueReader.find(queue.context.rows(), queue.row.build(), remove.getValue(), remove.getAfter());
+        QueueFound found = QueueReader.find(
+                queue.context.rows(), queue.row.build(), remove.getValue(), remove.getAfter(), Limits.PAGE_ROWS);
         QueueRemoved removed = QueueRemoved.newBuilder()
                 .setDone(found.getId() != 0 && queue.discard(found.getId()))
                 .setNext(found.getNext())

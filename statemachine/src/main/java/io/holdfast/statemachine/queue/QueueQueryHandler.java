@@ -24,6 +24,9 @@ import io.holdfast.statemachine.store.View;
 
 /** Answers queries for queues. */
 final class QueueQueryHandler {
+    /** Maximum number of items that one query reads, even if it allows more: the reads delay the log. */
+    static final int PAGE_ITEMS = 2_500;
+
     private QueueQueryHandler() {}
 
     static Answer.Builder answer(ReadContext context, QueueQuery query) {
@@ -44,8 +47,8 @@ final class QueueQueryHandler {
             return QueryRefusals.malformed("a page must have 1 to " + Limits.PAGE_ROWS + " items, not "
                     + page.getLimit() + ", and must begin behind the 'next' of another page");
         }
-        return answer(
-                QueueAnswer.newBuilder().setItems(QueueReader.page(view, queue, page.getAfter(), page.getLimit())));
+        return answer(QueueAnswer.newBuilder()
+                .setItems(QueueReader.page(view, queue, page.getAfter(), Math.min(page.getLimit(), PAGE_ITEMS))));
     }
 
     private static Answer.Builder find(View view, QueueRow queue, QueueFind find) {
@@ -53,7 +56,7 @@ final class QueueQueryHandler {
         return problem != null
                 ? QueryRefusals.malformed(problem)
                 : answer(QueueAnswer.newBuilder()
-                        .setFound(QueueReader.find(view, queue, find.getValue(), find.getAfter())));
+                        .setFound(QueueReader.find(view, queue, find.getValue(), find.getAfter(), PAGE_ITEMS)));
     }
 
     /** Returns the state of a queue. */

@@ -70,10 +70,10 @@ final class QueueReader {
         return page.setNext(next).build();
     }
 
-    /** Searches a page behind that order for the first item that is equal to the value. */
-    static QueueFound find(View view, QueueRow queue, Value value, long after) {
+    /** Searches at most {@code limit} items behind that order for the first item that is equal to the value. */
+    static QueueFound find(View view, QueueRow queue, Value value, long after, int limit) {
         QueueFound.Builder found = QueueFound.newBuilder();
-        long next = read(view, queue, after, Limits.PAGE_ROWS, (order, row) -> {
+        long next = read(view, queue, after, limit, (order, row) -> {
             if (ValueRules.equal(row.getValue(), value)) {
                 found.setId(order);
             }

@@ -246,6 +246,33 @@ class DictTest {
     }
 
     @Test
+    void page_ofManyEntries_isBounded() {
+        for (int i = 0; i < 1_001; i++) {
+            script.call(
+                    script.session("a"), DictDsl.put(script.object("D"), TestValues.integer(i), TestValues.integer(i)));
+        }
+        DictEntries first = page(0, Limits.PAGE_ROWS).getDict().getEntries();
+        assertThat(first.getEntriesCount()).isEqualTo(1_000);
+        assertThat(page(first.getNext(), Limits.PAGE_ROWS)
+                        .getDict()
+                        .getEntries()
+                        .getEntriesCount())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void page_ofLargeKeys_hasAllOfThem() {
+        for (int i = 0; i < 7; i++) {
+            script.call(
+                    script.session("a"),
+                    DictDsl.put(script.object("D"), TestValues.text(i + "k".repeat(40_000)), TestValues.integer(i)));
+        }
+        DictEntries all = page(0, 100).getDict().getEntries();
+        assertThat(all.getEntriesCount()).isEqualTo(7);
+        assertThat(all.getNext()).isZero();
+    }
+
+    @Test
     void page_walksInInsertionOrder() {
         SessionId a = script.session("a");
         ObjectId dict = script.object("D");

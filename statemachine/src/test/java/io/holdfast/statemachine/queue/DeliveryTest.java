@@ -215,10 +215,10 @@ class DeliveryTest {
                 b queue.receive Q             | -
                 b queue.receive Q             | -
                 c queue.receive Q             | -
-                a queue.put Q 8 9             | b got 10001:8*1, b RESOURCE_EXHAUSTED, c got 10002:9*1, a ok
+                a queue.put Q 8 9             | b got 4001:8*1, b RESOURCE_EXHAUSTED, c got 4002:9*1, a ok
                 """);
         List<Long> all =
-                LongStream.rangeClosed(1, 10_001).filter(id -> id != 5).boxed().toList();
+                LongStream.rangeClosed(1, 4_001).filter(id -> id != 5).boxed().toList();
         assertThat(script.call(script.session("b"), QueueDsl.acknowledge(script.object("Q"), all))
                         .getDone()
                         .hasAcknowledged())

@@ -340,7 +340,10 @@ class QueueTest {
         QueueFind.Builder find = QueueFind.newBuilder().setValue(TestValues.integer(8));
         QueueAnswer first = ask(QueueQuery.newBuilder().setFind(find));
         assertThat(first.getFound().getId()).isZero();
-        assertThat(first.getFound().getNext()).isEqualTo(Limits.PAGE_ROWS);
+        assertThat(first.getFound().getNext()).isEqualTo(QueueQueryHandler.PAGE_ITEMS);
+        QueuePage.Builder page = QueuePage.newBuilder().setLimit(Limits.PAGE_ROWS);
+        assertThat(ask(QueueQuery.newBuilder().setPage(page)).getItems().getNext())
+                .isEqualTo(QueueQueryHandler.PAGE_ITEMS);
         assertThat(find("8", Limits.PAGE_ROWS)).isEqualTo(Limits.PAGE_ROWS + 1);
         QueueRemove.Builder remove =
                 QueueRemove.newBuilder().setValue(TestValues.integer(8)).setAfter(Limits.PAGE_ROWS);

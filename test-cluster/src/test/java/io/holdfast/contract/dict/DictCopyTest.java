@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests methods that read a whole dict as it is at one instant. */
 class DictCopyTest {
-    /** Number of entries, which is more than two pages. */
-    private static final int ENTRIES = 2_500;
+    /** Number of entries, which is more than one page and fits into one update. */
+    private static final int ENTRIES = 2_000;
 
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

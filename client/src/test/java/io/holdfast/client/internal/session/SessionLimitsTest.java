@@ -56,11 +56,11 @@ class SessionLimitsTest {
 
     @Test
     void update_whileTheLimitsAreUnknown_isSplitAsThisReleaseTakesIt_butNotRefused() {
-        assertThat(SessionLimits.UNKNOWN.fitsUpdate(4_000, 2 << 20)).isTrue();
+        assertThat(SessionLimits.UNKNOWN.fitsUpdate(2_000, 2 << 20)).isTrue();
         assertThat(SessionLimits.UNKNOWN.fitsUpdate(10, 3 << 20)).isFalse();
-        assertThat(SessionLimits.UNKNOWN.fitsUpdate(4_001, 1)).isFalse();
+        assertThat(SessionLimits.UNKNOWN.fitsUpdate(2_001, 1)).isFalse();
         SessionLimits.UNKNOWN.checkUpdate(10, 3 << 20);
-        assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkUpdate(4_001, 1))
+        assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkUpdate(2_001, 1))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> limits.checkUpdate(10, 1 << 20)).isInstanceOf(IllegalArgumentException.class);
     }
