@@ -25,6 +25,11 @@ final class Batcher implements AutoCloseable {
      */
     private static final int MAX_SLOW_QUERIES = 4;
 
+    /**
+     * Maximum of the estimated bytes of the answers of one entry. The window of a stream bounds only its own answers.
+     */
+    private static final long MAX_ANSWER_BYTES = 16L << 20;
+
     private final Leadership leadership;
     private final GatewayMetrics metrics;
     private final int maxInFlight;
@@ -183,13 +188,16 @@ final class Batcher implements AutoCloseable {
         List<WindowShare> shares = new ArrayList<>();
         int bytes = 0;
         int slowQueries = 0;
+        long answerBytes = 0;
         for (GatewayRequest each = callbacks.poll(); each != null; each = callbacks.poll()) {
             next.add(each);
         }
         for (int count = 0; !held && count < MAX_REQUESTS && !queue.isEmpty(); count++) {
             GatewayRequest request = queue.peek();
             slowQueries += request.isSlow() ? 1 : 0;
-            if (slowQueries > MAX_SLOW_QUERIES || (count > 0 && bytes + request.bytes() > maxBytes)) {
+            answerBytes += answerBytes(request);
+            boolean isFull = bytes + request.bytes() > maxBytes || answerBytes > MAX_ANSWER_BYTES;
+            if (slowQueries > MAX_SLOW_QUERIES || (count > 0 && isFull)) {
                 break;
             }
             queue.remove();
@@ -207,6 +215,15 @@ final class Batcher implements AutoCloseable {
         due = !queue.isEmpty() && !held;
         inFlight++;
         return new Filled(term.log(), next.toBatch(), shares);
+    }
+
+    /**
+     * Returns the estimated size of the answer to a query; 0 for other requests. The outcomes of commands count as work
+     * of the entry.
+     */
+    private static long answerBytes(GatewayRequest request) {
+        WindowShare share = request.share();
+        return share != null && request instanceof GatewayRequest.QueryRequest ? share.cost() : 0;
     }
 
     /**

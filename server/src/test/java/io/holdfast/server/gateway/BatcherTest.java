@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +125,23 @@ class BatcherTest {
         assertThat(nextBatch()).as("four pages").isEmpty();
         apply();
         assertThat(nextBatch()).as("the fifth page and what came after it").containsExactly(1);
+    }
+
+    @Test
+    void largeAnswersOfManyStreams_areSpreadOverEntries() throws InterruptedException {
+        fillFlights();
+        for (int i = 1; i <= 6; i++) {
+            RequestWindow window = new RequestWindow(null, new ResultSizes(), new AtomicLong());
+            Query.Builder get = Query.newBuilder();
+            get.getDictBuilder().getGetBuilder().getKeyBuilder().setInteger(i);
+            batcher.add(new GatewayRequest.QueryRequest(get.build(), null, 1, new WindowShare(window, 4 << 20)));
+            batcher.add(work(i));
+        }
+
+        apply();
+        assertThat(nextBatch()).containsExactly(1, 2, 3, 4);
+        apply();
+        assertThat(nextBatch()).containsExactly(5, 6);
     }
 
     private static GatewayRequest page() {
