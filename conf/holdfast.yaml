@@ -73,7 +73,7 @@ raft:
   # a failed leader sooner, and depose a busy leader more often.
   #election-min: 500ms
   #election-max: 1s
-  # Log entries that the leader replicates at the same time.
+  # Log entries that the leader replicates at the same time. It uses more than two only while entries are full.
   #entries-in-flight: 4
   # Maximum size of a log entry, at most 1MiB. Commands that arrive while entries are in flight form the next entry.
   #entry-bytes: 1MiB

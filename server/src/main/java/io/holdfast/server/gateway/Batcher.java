@@ -30,6 +30,12 @@ final class Batcher implements AutoCloseable {
      */
     private static final long MAX_ANSWER_BYTES = 16L << 20;
 
+    /**
+     * Maximum of entries in flight while the next batch is not full: one is applied while the other is replicated. An
+     * entry costs the cluster far more than a command in it, so more and smaller entries lower the throughput.
+     */
+    private static final int MAX_IN_FLIGHT_UNTIL_FULL = 2;
+
     private final Leadership leadership;
     private final GatewayMetrics metrics;
     private final int maxInFlight;
@@ -44,6 +50,9 @@ final class Batcher implements AutoCloseable {
     private boolean due;
     /** True while items of earlier entries are left to apply. Later entries carry no items until then. */
     private boolean held;
+
+    /** True if the last batch was full and left requests in the queue. */
+    private boolean overflowed;
 
     private int inFlight;
     private boolean closed;
@@ -126,14 +135,20 @@ final class Batcher implements AutoCloseable {
         callbacks.clear();
         queuedBytes = 0;
         due = false;
+        overflowed = false;
         held = false;
     }
 
     private void wake() {
         due = true;
-        if (inFlight < maxInFlight) {
+        if (mayAppend()) {
             notifyAll();
         }
+    }
+
+    private boolean mayAppend() {
+        boolean isFull = overflowed || queuedBytes >= maxBytes || queue.size() >= MAX_REQUESTS;
+        return inFlight < maxInFlight && (isFull || inFlight < MAX_IN_FLIGHT_UNTIL_FULL);
     }
 
     private void run(ResultDelivery delivery) {
@@ -212,7 +227,8 @@ final class Batcher implements AutoCloseable {
             }
         }
         queuedBytes -= bytes;
-        due = !queue.isEmpty() && !held;
+        overflowed = !queue.isEmpty() && !held;
+        due = overflowed;
         inFlight++;
         return new Filled(term.log(), next.toBatch(), shares);
     }
@@ -232,7 +248,7 @@ final class Batcher implements AutoCloseable {
      */
     private @Nullable LeaderTerm awaitTurn() throws InterruptedException {
         while (!closed) {
-            if (due && inFlight < maxInFlight) {
+            if (due && mayAppend()) {
                 LeaderTerm term = leadership.current();
                 if (term != null) {
                     return term;

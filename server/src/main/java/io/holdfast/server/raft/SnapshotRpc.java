@@ -16,9 +16,9 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
- * Ratis' gRPC transport with three changes: it sends snapshots from mapped files ({@link MappedChunks}), it reports the
- * followers that receive a snapshot ({@link FollowerTracker}), and a {@link VoteGuard} checks all votes. Ratis creates
- * it by the name of the class.
+ * Ratis' gRPC transport with four changes: it wakes appenders less often, it sends snapshots from mapped files ({@link
+ * MappedChunks}), it reports the followers that receive a snapshot ({@link FollowerTracker}), and a {@link VoteGuard}
+ * checks all votes. Ratis creates it by the name of the class.
  */
 public final class SnapshotRpc implements RpcType {
     private static final String VOTES = VoteGuard.class.getName();
@@ -62,6 +62,17 @@ public final class SnapshotRpc implements RpcType {
         @Override
         public GrpcServicesImpl getServerRpc() {
             return GuardedRpc.services(getServer().getRaftServer().getServerRpc());
+        }
+
+        /**
+         * Wakes this appender only if it has something to send. Ratis also calls this for each reply and each commit,
+         * and the thread would only go back to sleep. The next entry or heartbeat carries the commit index in any case.
+         */
+        @Override
+        public void notifyLogAppender() {
+            if (!isRunning() || shouldSendAppendEntries()) {
+                super.notifyLogAppender();
+            }
         }
 
         @Override

@@ -144,6 +144,23 @@ class BatcherTest {
         assertThat(nextBatch()).containsExactly(5, 6);
     }
 
+    @Test
+    void thirdEntryInFlight_waitsUntilItIsFull() throws InterruptedException {
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
+            wide.start(null);
+            for (int i = 1; i <= 2; i++) {
+                wide.add(work(i));
+                assertThat(nextBatch()).containsExactly(i);
+            }
+            wide.add(work(3));
+            assertThat(appended.poll(50, TimeUnit.MILLISECONDS)).isNull();
+
+            wide.add(work(4, MAX_BYTES - WORK_BYTES));
+
+            assertThat(nextBatch()).containsExactly(3, 4);
+        }
+    }
+
     private static GatewayRequest page() {
         Query.Builder page = Query.newBuilder();
         page.getDictBuilder().getPageBuilder().setLimit(10);
