@@ -7,6 +7,7 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.Script;
@@ -23,6 +24,7 @@ import io.holdfast.statemachine.store.StateDigest;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,7 @@ public final class World {
     private final TrafficGenerator traffic;
     private final List<Replica.Logged> log = new ArrayList<>();
     private final List<Asked> asked = new ArrayList<>();
+    private final ArrayDeque<LogItem> unapplied = new ArrayDeque<>();
     private final RecordingStore store = new RecordingStore(new MemoryStore());
     private final Kernel kernel = new Kernel(store);
     private Replica follower;
@@ -141,7 +144,7 @@ public final class World {
                 "log time is %s, not %s",
                 kernel.logTime(),
                 world.now());
-        checkBound(entry);
+        checkBound(entry, STEP_ROWS + rowsOfDeliveries(entry, applied));
         rowsCheck.touched(store);
         unless(
                 world.waits.alarms.isEmpty()
@@ -186,10 +189,10 @@ public final class World {
      * Checks that an entry does not exceed its budget by more than one step, and that it stores one row per remaining
      * item.
      */
-    private void checkBound(LogEntry entry) {
+    private void checkBound(LogEntry entry, int stepRows) {
         unless(
                 entry.getWork() == 0
-                        || (store.changedRows <= STEP_ROWS + entry.getItemsCount() + entry.getWork() / 2
+                        || (store.changedRows <= stepRows + entry.getItemsCount() + entry.getWork() / 2
                                 && store.writtenBytes
                                         <= STEP_BYTES + 2L * entry.getSerializedSize() + 64L * entry.getWork()),
                 Invariant.BOUNDED,
@@ -197,6 +200,19 @@ public final class World {
                 entry.getWork(),
                 store.changedRows,
                 store.writtenBytes);
+    }
+
+    /**
+     * Returns the rows of the deliveries that the last applied item names. One step acknowledges or returns all of
+     * them, and only the last item of an entry may exceed the budget.
+     */
+    private int rowsOfDeliveries(LogEntry entry, ApplyResult applied) {
+        unapplied.addAll(entry.getItemsList());
+        QueueCommand last = QueueCommand.getDefaultInstance();
+        while (unapplied.size() > applied.backlog()) {
+            last = unapplied.remove().getCommand().getCommand().getQueue();
+        }
+        return last.getAck().getIdsCount() + 2 * last.getNack().getIdsCount();
     }
 
     private void ask(long count, ReadContext context) {
