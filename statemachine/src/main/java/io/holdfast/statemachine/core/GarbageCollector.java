@@ -243,9 +243,16 @@ final class GarbageCollector {
         }
     }
 
-    /** Waits until the released contents are swept. With them the last references go, and the objects are deleted. */
+    /**
+     * Waits until the released contents are swept, and the waiting commands of deleted objects are refused. With them
+     * the last references go, and the objects are deleted.
+     */
     private void settle(GarbageRow collection) {
-        if (collection.getUnreached() == 0 || context.sweeps().isEmpty()) {
+        if (collection.getUnreached() == 0
+                || (context.sweeps().isEmpty()
+                        && context.rows()
+                                .scan(Tables.SERVED, Tables.SERVED.key(), 1)
+                                .isEmpty())) {
             marks.write(enter(Phase.CLEAN, collection));
         }
     }

@@ -41,6 +41,11 @@ public final class ReferenceCounts {
         return context.garbage().isCondemned(object) ? ObjectRegistry.deleted(object) : null;
     }
 
+    /** Returns whether a garbage collection has found the object unreachable, and is about to delete it. */
+    public boolean isCondemned(ObjectId object) {
+        return context.garbage().isCondemned(object);
+    }
+
     /** Adds a reference to the object. */
     public void retain(ObjectId object) {
         ObjectRow row = ObjectRegistry.require(context.rows(), object);

@@ -182,7 +182,9 @@ final class QueueEditor {
         if (!deliver) {
             items.getItemsList().forEach(item -> references.addAll(ValueRules.references(item.getValue())));
         }
-        if (context.returnables().areAcknowledgedBy(session)) {
+        // Items in transit keep their references, so those of a condemned queue could outlive the collection.
+        boolean mayReturn = deliver || !context.references().isCondemned(object);
+        if (mayReturn && context.returnables().areAcknowledgedBy(session)) {
             int taken = deliver ? 0 : items.getItemsCount();
             row.setInTransit(row.getInTransit() + taken);
             context.references().inTransit(references);

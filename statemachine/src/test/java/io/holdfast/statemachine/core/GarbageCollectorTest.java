@@ -173,6 +173,37 @@ class GarbageCollectorTest {
     }
 
     @Test
+    void itemTakenFromACondemnedQueue_keepsNoGarbage() {
+        script.acknowledgeAtOnce().play("""
+                a create Q queue       | a created
+                a queue.put Q @Q       | a ok
+                a drop Q               | a true
+                """);
+        begin(1);
+        awaitPhase(GarbageRow.Phase.RECLAIM);
+        script.play("a queue.get Q | a got @Q");
+
+        assertThat(finish().reclaimed()).isEqualTo(1);
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
+    void waitingPutsOfADeletedQueue_keepNoGarbage() {
+        script.play("""
+                a open Q queue max 1   | a created
+                a queue.put Q 1        | a ok
+                a create X dict        | a created
+                """ + "a queue.put Q @X | -\n".repeat(100) + "a drop X | a true");
+        begin(ALL_AT_ONCE);
+        awaitPhase(GarbageRow.Phase.TRACE);
+        script.work(1);
+        script.send(script.session("a"), Script.deleting("Q"));
+
+        assertThat(finish().reclaimed()).isEqualTo(1);
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
     void objects_thatGoMeanwhile_leaveNoMarks() {
         script.play("""
                 a open D dict          | a created

@@ -117,7 +117,7 @@ abstract class QueueState extends ObjectModel {
                 item = new Item(item.value(), item.deliveries() + 1);
                 delivered.computeIfAbsent(session, first -> new TreeMap<>()).put(order, item);
                 world.hold(session, id);
-            } else if (world.isReturnable(session)) {
+            } else if (world.isReturnable(session) && world.canBeReferredTo(id)) {
                 inTransit++;
                 references(item.value()).forEach(world::reached);
             } else {
@@ -125,9 +125,14 @@ abstract class QueueState extends ObjectModel {
             }
             taken.addItems(reported(order, item));
         }
+        Reply.Builder reply =
+                Reply.newBuilder().setQueue(QueueReply.newBuilder().setItems(taken));
+        if (!get.getDeliver() && !world.canBeReferredTo(id)) {
+            return reply; // nothing returns to a condemned queue
+        }
         return world.given(
                 session,
-                Reply.newBuilder().setQueue(QueueReply.newBuilder().setItems(taken)),
+                reply,
                 get.getDeliver()
                         ? Returnable.newBuilder().setObject(id).setDelivered(true)
                         : Returnable.newBuilder()
