@@ -8,6 +8,8 @@ import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.protocol.v1.CommandProto;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -22,12 +24,17 @@ class ProcessClusterIT {
     @Test
     @Timeout(180)
     void leaderIsKilled_nothingThatWasAcknowledgedIsLost() throws InterruptedException {
-        try (ProcessCluster cluster = ProcessCluster.start(
-                        ClusterPlan.of(3).shortLived().withJvmOptions("-Djava.io.tmpdir=" + temporary));
+        try (ProcessCluster cluster = ProcessCluster.start(ClusterPlan.of(3)
+                        .shortLived()
+                        .withJvmOptions("-Djava.io.tmpdir=" + temporary, "-verbose:class"));
                 HoldfastClient client = HoldfastClient.builder()
                         .addresses(cluster.addresses())
                         .ttl(Duration.ofSeconds(60))
                         .connect()) {
+            assertThat(cluster.log(cluster.follower()))
+                    .content(StandardCharsets.UTF_8)
+                    .as("a follower has loaded the descriptors before it needs them as the leader")
+                    .contains(CommandProto.class.getName());
             LockHandle held = client.lock("smoke/lock").acquire();
             SharedValue<Long> counter = client.value("smoke/counter", Typecode.INT64, 0L);
             SharedDict<String, Long> dict = client.dict("smoke/dict", String.class, Long.class);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.UnknownFieldSet;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.UnknownFields;
@@ -33,6 +34,19 @@ final class Admission {
         this.maxValueBytes = maxValueBytes;
         this.lowDisk = lowDisk;
         this.refusedBounds = refusedBounds;
+    }
+
+    /**
+     * Loads the descriptors and classes of all commands, which takes about 300 ms. Followers do not use them, so the
+     * first command after a failover would otherwise wait for them.
+     */
+    static void loadDescriptors() {
+        for (FieldDescriptor operation :
+                Command.getDescriptor().getOneofs().get(0).getFields()) {
+            Object empty = Command.getDefaultInstance().getField(operation);
+            boolean unused = UnknownFields.areIn(
+                    Command.newBuilder().setField(operation, empty).build());
+        }
     }
 
     /** Returns the command for the log: the command itself, or its refusal. */

@@ -79,6 +79,7 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
                 new SessionHandshake(config, directory, batcher, sessionLimit, leadership, streams);
         this.delivery = new ResultDelivery(leadership, streams, handshake, cursors, operators, batcher, flow, metrics);
         Admission admission = new Admission(config.limits().valueBytes(), lowDisk, metrics.limits()::refused);
+        Admission.loadDescriptors();
         RequestRouter router = new RequestRouter(admission, batcher, cursors, delivery);
         this.context = new StreamContext(leadership, directory, handshake, keepAlives, router, streams, flow, metrics);
         metrics.watch(flow);
