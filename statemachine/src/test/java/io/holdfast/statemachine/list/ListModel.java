@@ -225,7 +225,8 @@ final class ListModel extends ObjectModel {
         elements.all.addAll(after.all);
         contents = UNKNOWN;
         tell(world, wait, done, after.all.size());
-        boolean isAtOnce = world.hasWorkForAll() && !wasBegun && !PythonList.empties(wanted.get(wait.order()));
+        boolean isCleared = after.all.isEmpty() && PythonList.empties(wanted.get(wait.order()));
+        boolean isAtOnce = world.hasWorkForAll() && !wasBegun && !isCleared;
         if (isAtOnce) {
             references(before).forEach(world::release);
         } else {

@@ -23,7 +23,9 @@ final class ProgressSnapshot {
     private final List<Key> handles;
     private final List<Key> deliveries;
     private final List<Key> outcomes;
-    private final List<Key> ends;
+    /** Key from which the end of each ending session continues. */
+    private final Map<Long, Key> ends = new HashMap<>();
+
     private final List<Key> served;
     private final List<Key> objects;
     private final Map<Long, Long> listWorks = new HashMap<>();
@@ -43,7 +45,8 @@ final class ProgressSnapshot {
         handles = KeyScan.keys(view, Tables.HANDLES);
         deliveries = KeyScan.keys(view, Tables.QUEUE_DELIVERIES);
         outcomes = KeyScan.keys(view, Tables.REPLIES);
-        ends = KeyScan.keys(view, Tables.SESSION_ENDS);
+        view.scan(Tables.SESSION_ENDS, Tables.SESSION_ENDS.key(), Integer.MAX_VALUE)
+                .forEach(row -> ends.put(row.key().number(0), Key.of(row.row().getFrom())));
         served = KeyScan.keys(view, Tables.SERVED);
         objects = KeyScan.keys(view, Tables.OBJECTS);
         view.scan(Tables.LISTS, Tables.LISTS.key(), Integer.MAX_VALUE).stream()
@@ -112,7 +115,13 @@ final class ProgressSnapshot {
     }
 
     boolean isEnding(long session) {
-        return contains(ends, Tables.SESSION_ENDS.key(session));
+        return ends.containsKey(session);
+    }
+
+    /** Returns whether the end of the session has stopped before its holding of that object. */
+    boolean stopsBefore(long session, long object) {
+        // The tables of waits and outcomes, which an end visits first, sort before the holdings.
+        return isEnding(session) && ends.get(session).compareTo(Tables.HOLDINGS.key(session, object)) <= 0;
     }
 
     boolean isServed(long object) {

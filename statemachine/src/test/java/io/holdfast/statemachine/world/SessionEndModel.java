@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.world;
 
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.statemachine.core.ApplyResult;
 import java.util.ArrayList;
@@ -91,6 +92,11 @@ final class SessionEndModel {
                 if (progress != null && progress.holds(session.id, held)) {
                     endPartly(session, world.objects.get(held), progress);
                     return false;
+                }
+                if (progress != null
+                        && world.objects.get(held).kind == Kind.KIND_BARRIER
+                        && progress.stopsBefore(session.id, held)) {
+                    return false; // the end of another party has broken the barrier, and so removed this holding
                 }
                 session.holdings.remove(held);
                 world.objects.get(held).sessionEnds(world, session.id, session.ending == SessionEnded.Reason.EXPIRED);
