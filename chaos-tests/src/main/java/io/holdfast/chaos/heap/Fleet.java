@@ -31,6 +31,9 @@ final class Fleet {
      */
     private static final Duration HOARDING_PATIENCE = Duration.ofMinutes(10);
 
+    /** Maximum time until the first clients are connected. They get little processor time until the nodes are warm. */
+    private static final Duration START_PATIENCE = Duration.ofMinutes(10);
+
     private static final int BYSTANDERS = 4;
 
     private record Member(ClientProcess process, Manner manner, int clients) {}
@@ -64,7 +67,7 @@ final class Fleet {
     void start(HeapLoad load) {
         load.groups().forEach(group -> start(group.manner(), group.clients()));
         for (ClientProcess process : all) {
-            Await.answer(PATIENCE, () -> ready(process), () -> process.name() + " has no sessions");
+            Await.answer(START_PATIENCE, () -> ready(process), () -> process.name() + " has no sessions");
         }
     }
 
