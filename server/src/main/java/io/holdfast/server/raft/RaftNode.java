@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -38,6 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
+
+    /** Runs a task when the purge has probably ended. Ratis purges after its reply, and does not report the end. */
+    private static final Executor AFTER_PURGE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final RaftServer server;
     private final ReplicatedState state;
@@ -130,8 +136,11 @@ public final class RaftNode implements AutoCloseable {
 
     /** Reports the written snapshot to Ratis, which purges the log before it. Then deletes older snapshots. */
     private CompletableFuture<Long> announceSnapshot() {
-        return server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                        clientId, server.getId(), group.id(), calls.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1))
+        RetainedSegments retained = RetainedSegments.in(group.log());
+        // Ratis does not cancel the timer of a completed request, so the timer of an earlier request can fail this one.
+        return requestSnapshot()
+                .exceptionallyCompose(failure -> requestSnapshot())
+                .whenComplete((reply, failure) -> AFTER_PURGE.execute(retained::close))
                 .thenApplyAsync(
                         reply -> {
                             RatisLog.requireSuccess(reply);
@@ -139,6 +148,11 @@ public final class RaftNode implements AutoCloseable {
                             return reply.getLogIndex();
                         },
                         preparing);
+    }
+
+    private CompletableFuture<RaftClientReply> requestSnapshot() {
+        return server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
+                clientId, server.getId(), group.id(), calls.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1));
     }
 
     /** Returns for how many nanoseconds the last snapshot prevented this node from applying entries. */
