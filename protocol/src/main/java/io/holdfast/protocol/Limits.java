@@ -82,6 +82,9 @@ public final class Limits {
      */
     public static final int VALUE_DEPTH = 30;
 
+    /** Maximum number of parts of a value: elements of lists, and keys and values of maps, at any depth. */
+    public static final int VALUE_PARTS = 65_536;
+
     /** Default and maximum of {@code limits.value-bytes}. */
     public static final int VALUE_BYTES = 1 << 20;
     /** Maximum size of a dict's key, in bytes. */

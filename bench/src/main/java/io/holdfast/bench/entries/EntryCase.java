@@ -226,7 +226,7 @@ enum EntryCase {
                         .setDict(DictCommand.newBuilder().setObject(dict).setClear(DictClear.getDefaultInstance())));
     }),
     // The size is fixed: a smaller value would stay in the cache, and the warm-up would never parse it.
-    DICT_COMPARE_NESTED("compare values of 200,000 parts", (bed, size) -> {
+    DICT_COMPARE_NESTED("compare values of the most parts", (bed, size) -> {
         long session = bed.openSession();
         long dict = bed.openObject(session, dict());
         DictCommand.Builder command = DictCommand.newBuilder().setObject(dict);
@@ -234,7 +234,7 @@ enum EntryCase {
                 .setKey(Commands.integer(0))
                 .getValueBuilder()
                 .getListBuilder()
-                .addAllElements(Collections.nCopies(200_000, Commands.integer(1)));
+                .addAllElements(Collections.nCopies(Limits.VALUE_PARTS, Commands.integer(1)));
         bed.settle(session, Command.newBuilder().setDict(command));
         command.getRemoveBuilder().setKey(Commands.integer(0)).setExpected(Commands.integer(0));
         return bed.settle(IntStream.range(0, 40)

@@ -124,6 +124,13 @@ final class Admission {
     }
 
     private @Nullable Refusal tooLarge(CommandValues values) {
+        if (values.mostParts() > Limits.VALUE_PARTS) {
+            return refusal(
+                    RefusalCode.TOO_LARGE,
+                    "value-parts",
+                    "The lists and maps in the value have " + values.mostParts() + " parts; the limit is "
+                            + Limits.VALUE_PARTS + ". Store the data as bytes, or in a shared list, dict or array.");
+        }
         return values.largestBytes() <= maxValueBytes
                 ? null
                 : refusal(

@@ -19,6 +19,7 @@ final class CommandValues {
     private final List<Value> stored = new ArrayList<>();
     private int entries;
     private int largestBytes;
+    private int mostParts;
     private boolean grows;
 
     private CommandValues() {}
@@ -42,6 +43,11 @@ final class CommandValues {
     /** Returns the bytes of the largest value, whether the command stores it or compares with it. */
     int largestBytes() {
         return largestBytes;
+    }
+
+    /** Returns the largest number of parts of one value. */
+    int mostParts() {
+        return mostParts;
     }
 
     /** Returns whether the command can make the state grow. */
@@ -75,6 +81,7 @@ final class CommandValues {
 
     private void add(Value value, boolean isStored) {
         largestBytes = Math.max(largestBytes, bytes(value));
+        mostParts = Math.max(mostParts, ValueParts.of(value));
         if (isStored) {
             stored.add(value);
         }

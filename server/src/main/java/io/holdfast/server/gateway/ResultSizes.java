@@ -23,6 +23,12 @@ final class ResultSizes {
     private static final int FIRST_BYTES = 512 << 10;
     private static final int SMALL_BYTES = 512;
 
+    /** Heap size of a part of a value. It counts for answers, because the budget of an entry does not limit queries. */
+    private static final int PART_BYTES = 64;
+
+    /** Minimum size of an answer whose parts are counted. Counting would slow down smaller answers too much. */
+    private static final int COUNTED_BYTES = 2 << 10;
+
     /** Number of estimates, a power of two. */
     private static final int ESTIMATES = 64;
     /** Number of requests whose estimates are remembered until their results follow, a power of two. */
@@ -74,7 +80,8 @@ final class ResultSizes {
         int index = of[slot(result.getId())];
         if (index != SMALL) {
             int before = estimates.get(index);
-            estimates.set(index, before + (bytes - before) / (bytes > before ? 2 : 8));
+            int size = bytes < COUNTED_BYTES ? bytes : bytes + PART_BYTES * ValueParts.in(result.getAnswer());
+            estimates.set(index, before + (size - before) / (size > before ? 2 : 8));
         }
     }
 

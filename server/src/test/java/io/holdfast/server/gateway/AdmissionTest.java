@@ -150,6 +150,22 @@ class AdmissionTest {
     }
 
     @Test
+    void value_withTooManyParts_isRefused_atAnyDepth() {
+        Value.Builder most = Value.newBuilder();
+        most.getListBuilder().addAllElements(Collections.nCopies(Limits.VALUE_PARTS, SMALL));
+        Value.Builder around = Value.newBuilder();
+        around.getMapBuilder().addEntriesBuilder().setKey(SMALL).setValue(most);
+        Admission large = new Admission(Limits.VALUE_BYTES, Optional::empty, bound -> {});
+        Command.Builder command = command();
+
+        command.getListBuilder().getExtendBuilder().addValues(most);
+        assertThat(large.admit(command.build()).hasRefused()).isFalse();
+
+        command.getListBuilder().getExtendBuilder().addValues(around);
+        assertThat(large.admit(command.build()).getRefused().getBound()).isEqualTo("value-parts");
+    }
+
+    @Test
     void list_takesSoManyValuesACommand() {
         ListExtend.Builder most = ListExtend.newBuilder().addAllValues(Collections.nCopies(Limits.BULK_VALUES, SMALL));
         Command command =

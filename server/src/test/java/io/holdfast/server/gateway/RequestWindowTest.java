@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -110,6 +111,21 @@ class RequestWindowTest {
             intake.add(query(i));
         }
         intake.pump();
+    }
+
+    @Test
+    void estimateOfAnAnswer_countsThePartsOfItsValues() {
+        Result.Builder nested = resultOf(query(1)).toBuilder();
+        nested.getAnswerBuilder()
+                .getValueBuilder()
+                .getValueBuilder()
+                .getListBuilder()
+                .addAllElements(Collections.nCopies(60_000, Value.getDefaultInstance()));
+
+        sizes.forwarded(query(1));
+        sizes.learn(nested.build(), nested.build().getSerializedSize());
+
+        assertThat(sizes.estimate(query(2))).isGreaterThan(2 * MIB);
     }
 
     @Test

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.holdfast.protocol.v1.MapEntry;
+import io.holdfast.protocol.v1.Value;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts the parts of values: the elements of lists, and the keys and values of maps, at any depth. A node creates an
+ * object for each part whenever it reads the value, so the parts take more time and heap than their bytes suggest.
+ */
+final class ValueParts {
+
+    private ValueParts() {}
+
+    /** Returns the parts of a value; 0 unless it is a list or a map. */
+    static int of(Value value) {
+        int parts = 0;
+        for (Value element : value.getList().getElementsList()) {
+            parts += 1 + of(element);
+        }
+        for (MapEntry entry : value.getMap().getEntriesList()) {
+            parts += 2 + of(entry.getKey()) + of(entry.getValue());
+        }
+        return parts;
+    }
+
+    /** Returns the parts of all values in a message. */
+    static int in(Message message) {
+        if (message instanceof Value value) {
+            return of(value);
+        }
+        int parts = 0;
+        for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
+            if (field.getKey().getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                List<?> messages = field.getKey().isRepeated() ? (List<?>) field.getValue() : List.of(field.getValue());
+                parts += messages.stream()
+                        .map(Message.class::cast)
+                        .mapToInt(ValueParts::in)
+                        .sum();
+            }
+        }
+        return parts;
+    }
+}
