@@ -64,6 +64,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         // Ratis purges only whole segments, so small segments keep the log short.
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(16 * MEBI));
+        // By default, the thread of the log writes and syncs 4 MiB of zeros at a time, and commits wait for it.
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(MEBI / 4));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 3);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(64 * MEBI));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(4 * MEBI));
