@@ -13,6 +13,9 @@ cluster: holdfast
 #   raft    address for the other nodes
 #   http    address of /health/live, /health/ready and /metrics
 #   data    folder for the log, the state and the snapshots; a relative path starts at the folder of this file
+#   advertised  optional: addresses of a proxy or of translated ports, at which others reach this node. `client` is for
+#           clients; the cluster stores it when the node becomes a member. `to` is for single nodes. For example:
+#           {client: db1.example.org:4501, to: {n2: {client: 10.0.2.1:4501, raft: 10.0.2.1:4601}}}
 # A node that lost its data folder does not rejoin by itself. Start it, and run `holdfast member replace n1`.
 nodes:
   n1: {client: 127.0.0.1:4501, raft: 127.0.0.1:4601, http: 127.0.0.1:4701, data: ../data/n1}

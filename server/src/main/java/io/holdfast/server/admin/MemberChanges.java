@@ -63,7 +63,7 @@ final class MemberChanges {
         RaftPeer joining = PeerIds.peer(
                 PeerIds.of(node, newcomer.getIncarnation()),
                 newcomer.getRaftAddress(),
-                place.client().toString());
+                place.advertisedClient().toString());
         GroupMembership members = new GroupMembership(raft);
         Optional<RaftPeer> gone = members.find(node);
         if (gone.isPresent() && gone.get().getId().equals(joining.getId())) {

@@ -68,7 +68,7 @@ final class StatusReport {
     private void leader(NodeStatus.Builder status, boolean serving) {
         if (serving) {
             status.setLeader(config.self().name())
-                    .setLeaderAddress(config.self().client().toString());
+                    .setLeaderAddress(config.self().advertisedClient().toString());
         } else {
             NotLeader hint = node.hint();
             status.setLeader(hint.getLeader()).setLeaderAddress(hint.getLeaderAddress());

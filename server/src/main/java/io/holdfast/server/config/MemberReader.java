@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads the list of nodes. Two nodes must not have the same address, and two nodes on one host must not have the same
  * data folder.
  */
 final class MemberReader {
-    static final List<String> KEYS = List.of("client", "raft", "http", "data");
+    static final List<String> KEYS = List.of("client", "raft", "http", "data", "advertised");
     static final List<String> ENDPOINTS = List.of("client", "raft", "http");
 
     static final String NAME = "[A-Za-z0-9_-]{1,64}";
@@ -25,14 +26,18 @@ final class MemberReader {
     /** Addresses and folders that are in use, with the key that uses each. */
     private final Map<String, String> taken = new HashMap<>();
 
-    private MemberReader() {}
+    private final List<String> names;
+
+    private MemberReader(List<String> names) {
+        this.names = names;
+    }
 
     static List<MemberConfig> read(Yaml.Mapping nodes) {
         int count = nodes.entries().size();
         if (count == 0 || count > MAX_NODES) {
             throw nodes.location().error("has " + count + " nodes; a cluster has 1 to " + MAX_NODES);
         }
-        MemberReader reader = new MemberReader();
+        MemberReader reader = new MemberReader(List.copyOf(nodes.entries().keySet()));
         nodes.entries().forEach(reader::read);
         return reader.members;
     }
@@ -51,7 +56,26 @@ final class MemberReader {
         String host = normal(section.endpoint("client")).replaceFirst(":\\d+$", "");
         claim(section, "data", host + " " + data, name, data.toString());
         members.add(new MemberConfig(
-                name, section.endpoint("client"), section.endpoint("raft"), section.endpoint("http"), data));
+                name,
+                section.endpoint("client"),
+                section.endpoint("raft"),
+                section.endpoint("http"),
+                data,
+                advertised(name, section)));
+    }
+
+    private AdvertisedAddresses advertised(String name, Section node) {
+        Section advertised = node.section("advertised", List.of("client", "to"));
+        List<String> others =
+                names.stream().filter(other -> !other.equals(name)).toList();
+        Section to = advertised.section("to", others);
+        Map<String, AdvertisedAddresses.Route> routes = new HashMap<>();
+        others.stream().filter(to::has).forEach(other -> {
+            Section route = to.section(other, List.of("client", "raft"));
+            routes.put(other, new AdvertisedAddresses.Route(route.endpoint("client"), route.endpoint("raft")));
+        });
+        return new AdvertisedAddresses(
+                advertised.has("client") ? Optional.of(advertised.endpoint("client")) : Optional.empty(), routes);
     }
 
     private void claim(Section section, String key, String what, String name, String shown) {

@@ -135,6 +135,10 @@ final class Section {
         return required(key).described();
     }
 
+    boolean has(String key) {
+        return mapping.entries().containsKey(key);
+    }
+
     private Yaml required(String key) {
         Yaml value = mapping.entries().get(key);
         if (value == null) {

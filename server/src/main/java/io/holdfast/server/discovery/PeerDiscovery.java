@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.protocol.v1.PreVoteResponse;
+import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
 import java.time.Duration;
@@ -54,10 +55,10 @@ public final class PeerDiscovery implements AutoCloseable {
         this.cluster = cluster;
         for (MemberConfig member : config.members()) {
             if (!member.name().equals(config.self().name())) {
+                Endpoint address = member.clientFrom(config.self().name());
                 channels.put(
                         member.name(),
-                        NettyChannelBuilder.forAddress(
-                                        member.client().host(), member.client().port())
+                        NettyChannelBuilder.forAddress(address.host(), address.port())
                                 .usePlaintext()
                                 .build());
             }

@@ -4,6 +4,7 @@ package io.holdfast.server.housekeeping;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.discovery.PeerDiscovery;
+import io.holdfast.server.raft.PeerRoutes;
 import io.holdfast.server.raft.RaftNode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -91,7 +92,7 @@ public final class LeaderProbe {
     /** Returns the probe of a node that has started Raft. */
     public static LeaderProbe of(NodeConfig config, RaftNode raft, PeerDiscovery peers) {
         Duration electionMin = config.raft().electionMin();
-        return new LeaderProbe(electionMin, new RaftFollower(raft, peers, electionMin));
+        return new LeaderProbe(electionMin, new RaftFollower(raft, peers, new PeerRoutes(config), electionMin));
     }
 
     /** Stands for election if a majority considers the leader dead. One thread calls this method periodically. */

@@ -5,6 +5,7 @@ import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.raft.Candidacy;
 import io.holdfast.server.raft.PeerIds;
+import io.holdfast.server.raft.PeerRoutes;
 import io.holdfast.server.raft.RaftNode;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -23,13 +24,15 @@ final class RaftFollower implements LeaderProbe.Follower {
     private final RaftNode raft;
     private final Candidacy candidacy;
     private final PeerDiscovery peers;
+    private final PeerRoutes routes;
     private final Duration timeout;
 
     /** @param timeout time to wait for the pre-votes of other members */
-    RaftFollower(RaftNode raft, PeerDiscovery peers, Duration timeout) {
+    RaftFollower(RaftNode raft, PeerDiscovery peers, PeerRoutes routes, Duration timeout) {
         this.raft = raft;
         this.candidacy = new Candidacy(raft);
         this.peers = peers;
+        this.routes = routes;
         this.timeout = timeout;
     }
 
@@ -44,10 +47,10 @@ final class RaftFollower implements LeaderProbe.Follower {
         if (leader == null || !raft.isMember() || !raft.info().isFollower()) {
             return null;
         }
-        int colon = leader.getAddress().lastIndexOf(':');
+        String route = routes.resolve(leader).getAddress();
+        int colon = route.lastIndexOf(':');
         InetSocketAddress address = InetSocketAddress.createUnresolved(
-                leader.getAddress().substring(0, colon),
-                Integer.parseInt(leader.getAddress().substring(colon + 1)));
+                route.substring(0, colon), Integer.parseInt(route.substring(colon + 1)));
         return new LeaderProbe.Silence(
                 leader.getId().toString(),
                 address,

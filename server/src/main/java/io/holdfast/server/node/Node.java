@@ -260,7 +260,7 @@ public final class Node implements AutoCloseable {
         return PeerIds.peer(
                 RaftPeerId.valueOf(id),
                 member.raft().toString(),
-                member.client().toString());
+                member.advertisedClient().toString());
     }
 
     /**

@@ -158,7 +158,7 @@ public final class NodeView implements NodeInfo {
         return config.members().stream()
                 .map(member -> Member.newBuilder()
                         .setNode(member.name())
-                        .setAddress(member.client().toString())
+                        .setAddress(member.advertisedClient().toString())
                         .build())
                 .toList();
     }

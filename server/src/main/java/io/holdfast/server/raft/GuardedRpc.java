@@ -6,10 +6,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -24,11 +27,16 @@ final class GuardedRpc {
         RequestVoteReplyProto request(RequestVoteRequestProto request) throws IOException;
     }
 
-    private record Forwarding(Object target, VoteRequests votes) implements InvocationHandler {
+    private record Forwarding(Object target, UnaryOperator<RaftPeer> routes, VoteRequests votes)
+            implements InvocationHandler {
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             if (method.getName().equals("requestVote")) {
                 return votes.request((RequestVoteRequestProto) arguments[0]);
+            }
+            if (method.getName().equals("addRaftPeers") && arguments[0] instanceof Collection<?> peers) {
+                arguments[0] =
+                        peers.stream().map(RaftPeer.class::cast).map(routes).toList();
             }
             try {
                 return method.invoke(target, arguments);
@@ -40,7 +48,7 @@ final class GuardedRpc {
 
     /** Returns a server that votes only as the guard allows. */
     static RaftServer receiving(RaftServer server, VoteGuard guard) {
-        return proxy(RaftServer.class, server, request -> {
+        return proxy(RaftServer.class, server, UnaryOperator.identity(), request -> {
             requireAllowed(guard, request);
             RequestVoteReplyProto reply = server.requestVote(request);
             if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
@@ -51,8 +59,8 @@ final class GuardedRpc {
     }
 
     /** Returns services that request votes only if the guard allows a vote for this node itself. */
-    static GrpcServices sending(GrpcServices services, VoteGuard guard) {
-        return proxy(GrpcServices.class, services, request -> {
+    static GrpcServices sending(GrpcServices services, VoteGuard guard, PeerRoutes routes) {
+        return proxy(GrpcServices.class, services, routes::resolve, request -> {
             requireAllowed(guard, request);
             if (!request.getPreVote()) {
                 guard.sync();
@@ -69,9 +77,9 @@ final class GuardedRpc {
         }
     }
 
-    private static <T> T proxy(Class<T> type, T target, VoteRequests votes) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Forwarding(target, votes)));
+    private static <T> T proxy(Class<T> type, T target, UnaryOperator<RaftPeer> routes, VoteRequests votes) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, new Forwarding(target, routes, votes)));
     }
 
     /** Returns the services of Ratis that {@link #sending} has wrapped. */

@@ -105,7 +105,7 @@ public final class RaftNode implements AutoCloseable {
                 .setGroup(RaftGroup.valueOf(group.id(), peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RaftSettings.of(config, group.storage()))
-                .setParameters(SnapshotRpc.parameters(votes))
+                .setParameters(SnapshotRpc.parameters(votes, new PeerRoutes(config)))
                 .setStateMachine(state)
                 .build();
         try {

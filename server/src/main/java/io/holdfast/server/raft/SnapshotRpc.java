@@ -16,20 +16,23 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
- * Ratis' gRPC transport with four changes: it wakes appenders less often, it sends snapshots from mapped files ({@link
- * MappedChunks}), it reports the followers that receive a snapshot ({@link FollowerTracker}), and a {@link VoteGuard}
- * checks all votes. Ratis creates it by the name of the class.
+ * Ratis' gRPC transport with five changes: it connects to advertised addresses ({@link PeerRoutes}), it wakes appenders
+ * less often, it sends snapshots from mapped files ({@link MappedChunks}), it reports the followers that receive a
+ * snapshot ({@link FollowerTracker}), and a {@link VoteGuard} checks all votes. Ratis creates it by the name of the
+ * class.
  */
 public final class SnapshotRpc implements RpcType {
     private static final String VOTES = VoteGuard.class.getName();
+    private static final String ROUTES = PeerRoutes.class.getName();
 
     /** Creates the transport. Ratis calls this constructor by reflection. */
     public SnapshotRpc() {}
 
     /** Returns the parameters of a server with this transport. */
-    static Parameters parameters(VoteGuard votes) {
+    static Parameters parameters(VoteGuard votes, PeerRoutes routes) {
         Parameters parameters = new Parameters();
         parameters.put(VOTES, votes, VoteGuard.class);
+        parameters.put(ROUTES, routes, PeerRoutes.class);
         return parameters;
     }
 
@@ -41,10 +44,11 @@ public final class SnapshotRpc implements RpcType {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
         VoteGuard votes = parameters.getNonNull(VOTES, VoteGuard.class);
+        PeerRoutes routes = parameters.getNonNull(ROUTES, PeerRoutes.class);
         return new GrpcFactory(parameters) {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
-                return GuardedRpc.sending(super.newRaftServerRpc(GuardedRpc.receiving(server, votes)), votes);
+                return GuardedRpc.sending(super.newRaftServerRpc(GuardedRpc.receiving(server, votes)), votes, routes);
             }
 
             @Override

@@ -52,7 +52,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
             n1:                 ~ n 1:                  ~ FILE:3: nodes.n 1: 'n 1' is not a valid name for a node; use 1 to 64 letters, digits, '-' and '_'
             n2:                 ~ n1:                   ~ FILE:4: nodes.n1: is set twice, first in line 3; keep one
             n1:                 ~ n1: 127.0.0.1:4501\\n  n4: ~ FILE:3: nodes.n1: must be a group of keys, but is '127.0.0.1:4501'
-            client:             ~ klient:               ~ FILE:3: nodes.n1.klient: unknown key; the known keys are client, raft, http, data
+            client:             ~ klient:               ~ FILE:3: nodes.n1.klient: unknown key; the known keys are client, raft, http, data, advertised
             client: 127.0.0.1:4501, ~                   ~ FILE:3: nodes.n1: the key 'client' is missing
             127.0.0.1:4501      ~ 127.0.0.1             ~ FILE:3: nodes.n1.client: '127.0.0.1' is not an address; write host:port, for example 127.0.0.1:4501
             127.0.0.1:4501      ~ 4501                  ~ FILE:3: nodes.n1.client: '4501' is not an address; write host:port, for example 127.0.0.1:4501
