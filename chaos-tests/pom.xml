@@ -57,9 +57,27 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- Red gates patch and compile these sources when they run. -->
+      <resource>
+        <directory>../server/src/main/java</directory>
+        <targetPath>node-sources</targetPath>
+      </resource>
+      <resource>
+        <directory>../statemachine/src/main/java</directory>
+        <targetPath>node-sources</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

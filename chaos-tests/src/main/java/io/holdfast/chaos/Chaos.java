@@ -1,25 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos;
 
+import io.holdfast.chaos.checker.Checker;
+import io.holdfast.chaos.checker.Verdict;
+import io.holdfast.chaos.cluster.ClusterFaultException;
 import io.holdfast.chaos.cluster.PowerLoss;
-import io.holdfast.chaos.handovers.HandoverRun;
+import io.holdfast.chaos.fault.Fault;
+import io.holdfast.chaos.gate.RedGate;
 import io.holdfast.chaos.heap.HeapLoad;
 import io.holdfast.chaos.heap.HeapRun;
 import io.holdfast.chaos.heap.load.Manner;
-import io.holdfast.chaos.kills.KillRun;
-import io.holdfast.chaos.kills.PowerLossRun;
+import io.holdfast.chaos.part.Part;
+import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.pauses.PauseRun;
-import io.holdfast.chaos.queues.QueueRun;
-import io.holdfast.chaos.reads.StaleReadRun;
+import io.holdfast.chaos.power.PowerLossRun;
+import io.holdfast.chaos.report.RunResult;
+import io.holdfast.chaos.run.ChaosRun;
+import io.holdfast.chaos.run.Preset;
 import io.holdfast.chaos.tries.TryRun;
+import io.holdfast.chaos.workload.Workload;
+import io.holdfast.client.errors.HoldfastException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -33,49 +44,67 @@ import picocli.CommandLine.Spec;
         name = "holdfast chaos",
         description = "Starts a cluster of processes on this machine, injects faults, and checks the "
                 + "results of its clients.",
+        subcommands = {RedGateCommand.class, SoakCommand.class},
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"0:valid", "1:violation", "2:wrong usage", "3:unknown: the run proves nothing"},
         mixinStandardHelpOptions = true)
-public final class Chaos implements Runnable {
+public final class Chaos implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private RunOptions options = new RunOptions();
+
+    @Mixin
+    private CommonOptions common = new CommonOptions();
+
+    @Option(names = "--list", description = "Lists the presets, workloads, faults, rules and red gates.")
+    private boolean list;
 
     private Chaos() {}
 
     public static void main(String[] args) {
-        System.exit(new CommandLine(new Chaos())
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new Chaos())
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(args));
+                .setParameterExceptionHandler((failure, args) -> {
+                    failure.getCommandLine().getErr().println(failure.getMessage() + "\nUse --help for the options.");
+                    return CommandLine.ExitCode.USAGE;
+                })
+                .setExecutionExceptionHandler((failure, command, parsed) -> {
+                    command.getErr().println("The run failed without a verdict: " + failure.getMessage());
+                    if (!(failure instanceof HoldfastException || failure instanceof ClusterFaultException)) {
+                        failure.printStackTrace(command.getErr());
+                    }
+                    return Verdict.UNKNOWN.exitCode();
+                });
     }
 
     @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "Name a run: kills, power, reads, pauses, tries, handovers, queues, or heap.");
+    public Integer call() throws IOException, InterruptedException {
+        if (list) {
+            list();
+            return 0;
+        }
+        RunResult result = new ChaosRun(options.plan(common.seed), common.reports, System.out).run();
+        System.out.println("\n" + result);
+        return result.verdict().exitCode();
     }
 
-    @Command(
-            description = "Kills nodes, mostly the leader, while clients count, lock and write. No acknowledged "
-                    + "write may be lost or duplicated.",
-            mixinStandardHelpOptions = true)
-    int kills(
-            @Option(names = "--seed", description = "Seed of the faults. Default: random.") @Nullable Long seed,
-            @Option(
-                            names = "--kills",
-                            defaultValue = "50",
-                            description = "Number of faults. Default: ${DEFAULT-VALUE}.")
-                    int kills) {
-        requireAtLeast(1, "--kills", kills);
-        KillRun.Result result = new KillRun(announced(seed), kills).run();
-        System.out.println(result);
-        if (!result.leaderKillToAnswerMillis().isEmpty()) {
-            System.out.printf(
-                    "median from the leader's kill to the first answer: %d ms, longest gap: %d ms%n",
-                    result.medianMillis(), result.longestGapMillis());
-        }
-        if (result.leaderKills() == 0) {
-            System.err.println("no leader was killed, so the run proves nothing; use more --kills");
-            return 1;
-        }
-        return judged(result.violations());
+    private static void list() {
+        list("Presets", List.of(Preset.values()), Preset::toString, Preset::description);
+        list("Workloads", Parts.all(Workload.class), Part::name, Part::description);
+        list("Faults", Parts.all(Fault.class), Part::name, Part::description);
+        list("Rules", Parts.all(Checker.class), Part::name, Part::description);
+        list("Red gates", RedGate.all(), RedGate::name, gate -> "Rule: " + gate.rule() + ".");
+    }
+
+    private static <T> void list(String title, List<T> rows, Function<T, String> name, Function<T, String> text) {
+        System.out.println(title + ":");
+        rows.forEach(row -> System.out.printf("  %-26s %s%n", name.apply(row), text.apply(row)));
     }
 
     @Command(
@@ -96,24 +125,6 @@ public final class Chaos implements Runnable {
         PowerLossRun.Result result = new PowerLossRun(announced(seed), losses, losses, power).run();
         System.out.println(result);
         return judged(result.violations());
-    }
-
-    @Command(
-            description = "Suspends the leader until there is a new one, resumes it, and queries it. It must "
-                    + "not return stale values.",
-            mixinStandardHelpOptions = true)
-    int reads(
-            @Option(
-                            names = "--tries",
-                            defaultValue = "20",
-                            description = "Number of faults. Default: ${DEFAULT-VALUE}.")
-                    int tries)
-            throws InterruptedException {
-        requireAtLeast(1, "--tries", tries);
-        StaleReadRun.Result result = new StaleReadRun(tries).run();
-        System.out.println(result);
-        boolean tested = result.leaderChanges() == result.tries();
-        return result.stale().isEmpty() && tested ? 0 : 1;
     }
 
     @Command(
@@ -163,40 +174,6 @@ public final class Chaos implements Runnable {
         }
         result.unknown().forEach(System.err::println);
         return result.unknown().isEmpty() ? judged(result.violations()) : 1;
-    }
-
-    @Command(
-            description = "Client processes pass one lock on while leaders, holders and waiting clients are "
-                    + "killed. Only one may hold it at a time, in the order in which they arrived.",
-            mixinStandardHelpOptions = true)
-    int handovers(
-            @Option(names = "--seed", description = "Seed of the faults. Default: random.") @Nullable Long seed,
-            @Option(
-                            names = "--clients",
-                            defaultValue = "16",
-                            description = "Number of client processes. Default: ${DEFAULT-VALUE}.")
-                    int clients,
-            @Option(names = "--handovers", defaultValue = "100000", description = "Default: ${DEFAULT-VALUE}.")
-                    int handovers) {
-        requireAtLeast(2, "--clients", clients);
-        requireAtLeast(1, "--handovers", handovers);
-        HandoverRun.Result result = new HandoverRun(announced(seed), clients, handovers).run();
-        System.out.println(result);
-        return judged(result.violations());
-    }
-
-    @Command(
-            description = "Producer and consumer processes move items through one queue while leaders, "
-                    + "producers and consumers are killed. No item may be lost or acknowledged twice.",
-            mixinStandardHelpOptions = true)
-    int queues(
-            @Option(names = "--seed", description = "Seed of the faults. Default: random.") @Nullable Long seed,
-            @Option(names = "--items", defaultValue = "1000000", description = "Default: ${DEFAULT-VALUE}.")
-                    int items) {
-        requireAtLeast(100, "--items", items);
-        QueueRun.Result result = new QueueRun(announced(seed), items).run();
-        System.out.println(result);
-        return judged(result.violations());
     }
 
     @Command(

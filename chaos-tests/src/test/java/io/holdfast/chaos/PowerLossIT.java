@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.chaos.cluster.PowerLoss;
-import io.holdfast.chaos.kills.PowerLossRun;
+import io.holdfast.chaos.power.PowerLossRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

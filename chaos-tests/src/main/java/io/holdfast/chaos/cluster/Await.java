@@ -2,8 +2,14 @@
 package io.holdfast.chaos.cluster;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for real processes by polling, with a time limit. There is no simulated time here. */
@@ -29,6 +35,50 @@ public final class Await {
                 throw new ClusterFaultException("after " + patience.toMillis() + " ms: " + missing.get());
             }
             pause(POLL_MILLIS);
+        }
+    }
+
+    /**
+     * Waits until the condition holds.
+     *
+     * @throws ClusterFaultException with the text if it does not hold in that time
+     */
+    public static void until(Duration patience, BooleanSupplier condition, String otherwise) {
+        answer(patience, () -> Optional.of(condition.getAsBoolean()).filter(holds -> holds), () -> otherwise);
+    }
+
+    /** Waits until the condition holds, and returns false if it does not in that time. */
+    public static boolean within(Duration patience, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            pause(POLL_MILLIS);
+        }
+        return true;
+    }
+
+    /**
+     * Runs a task that may hang on another thread, and returns its result or throws its unchecked exception.
+     *
+     * @throws ClusterFaultException with the text if the task does not end in that time
+     */
+    public static <T> T result(Duration patience, Callable<T> task, String otherwise)
+            throws ExecutionException, InterruptedException {
+        FutureTask<T> future = new FutureTask<>(task);
+        Thread thread = new Thread(future, "bounded-task");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return future.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new ClusterFaultException(otherwise + " at " + Arrays.toString(thread.getStackTrace()), e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException unchecked) {
+                throw unchecked;
+            }
+            throw e;
         }
     }
 

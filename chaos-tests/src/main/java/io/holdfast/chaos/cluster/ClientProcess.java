@@ -5,6 +5,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,15 +51,21 @@ public final class ClientProcess implements AutoCloseable {
 
     /** Starts a client that runs another program. It ends with the cluster at the latest. */
     public static ClientProcess start(ProcessCluster cluster, String name, Program program) {
-        ProcessBuilder builder = new ProcessBuilder(program.command(cluster, name))
+        ClientProcess client = start(cluster.addresses(), cluster.folder(), name, program);
+        cluster.add(client);
+        return client;
+    }
+
+    /** Starts a client of any cluster, whose standard error goes into the folder. The caller must close it. */
+    public static ClientProcess start(String addresses, Path folder, String name, Program program) {
+        ProcessBuilder builder = new ProcessBuilder(program.command(addresses, folder, name))
                 .redirectError(ProcessBuilder.Redirect.appendTo(
-                        cluster.folder().resolve(name + ".err").toFile()));
+                        folder.resolve(name + ".err").toFile()));
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         ClientProcess client = new ClientProcess(name, Children.start(builder));
         Thread reader = new Thread(client::read, "events-of-" + name);
         reader.setDaemon(true);
         reader.start();
-        cluster.add(client);
         return client;
     }
 

@@ -26,26 +26,10 @@ import org.jspecify.annotations.Nullable;
  *                   held true|false       for every line 'held' on its input: the state of its handle
  * add NAME COUNT    added RESULT          for every addition of 1 to the value, one after the other
  *                   done COUNT GAP        when all are done; GAP: the longest time between two, in milliseconds
- * handover NAME     held TOKEN TICKET NANOS    whenever it has the lock, again and again
- *                   freed TOKEN NANOS     just before it gives the lock back
- *                   lost TOKEN            if it was not its own any more by then
- *                   keep TOKEN            once it has the lock after the input 'keep'; then it keeps it
- * produce NAME FIRST COUNT BATCH PAUSE   puts numbers from FIRST on, BATCH at a time, until COUNT are put for certain
- *                   putting NUMBERS       before it puts them with one command
- *                   put NUMBERS           when that is done
- *                   unknown               if its session was lost meanwhile
- *                   over                  at the end
- * consume NAME BATCH                     receives numbers, until the queue is shut down
- *                   acking NUMBERS        before it acknowledges them with one command
- *                   acked NUMBERS         when that is done
- *                   unknown               if its session was lost meanwhile
- *                   returned              if its session was lost before: they are back in the queue
- *                   over                  at the end
  * </pre>
  */
 final class ClientProgram {
     private volatile @Nullable LockHandle handle;
-    private volatile boolean toKeep;
 
     private ClientProgram() {}
 
@@ -75,17 +59,6 @@ final class ClientProgram {
         switch (args[3]) {
             case "lock" -> lock(client, args[4]);
             case "add" -> add(client, args[4], Integer.parseInt(args[5]));
-            case "handover" -> new HandOver(client, args[4], this::isToKeep).run();
-            case "produce" ->
-                new Producing(
-                                client,
-                                args[4],
-                                Long.parseLong(args[5]),
-                                Integer.parseInt(args[6]),
-                                Integer.parseInt(args[7]),
-                                Long.parseLong(args[8]))
-                        .run();
-            case "consume" -> new Consuming(client, args[4], Integer.parseInt(args[5])).run();
             default -> throw new IllegalArgumentException("no such task: " + args[3]);
         }
     }
@@ -117,7 +90,6 @@ final class ClientProgram {
     private void listen() {
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                toKeep |= line.equals("keep");
                 LockHandle held = handle;
                 if (line.equals("held")) {
                     say("held " + (held != null && held.isHeld()));
@@ -127,10 +99,6 @@ final class ClientProgram {
             // Treated like the end of the input.
         }
         Runtime.getRuntime().halt(0);
-    }
-
-    private boolean isToKeep() {
-        return toKeep;
     }
 
     static synchronized void say(String line) {

@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.Iterator;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Finds ports that no process listens on.
@@ -16,27 +13,24 @@ import java.util.TreeSet;
  * <p>The ports are below the range that operating systems use for outgoing connections (32768 and up on Linux).
  * Otherwise a client's connection could use the port of a node that is down, and the node could not start again.
  */
-final class ClusterPorts {
+public final class ClusterPorts {
     private static final int FIRST = 10_000;
     private static final int LAST = 29_999;
     private static final int ATTEMPTS = 10_000;
 
+    private static int last = new Random().nextInt(FIRST, LAST);
+
     private ClusterPorts() {}
 
-    /** Returns distinct ports that were free a moment ago. */
-    static Iterator<Integer> pick(int count) {
-        Random random = new Random();
-        Set<Integer> ports = new TreeSet<>();
-        for (int attempt = 0; attempt < ATTEMPTS && ports.size() < count; attempt++) {
-            int port = FIRST + random.nextInt(LAST - FIRST + 1);
-            if (isFree(port)) {
-                ports.add(port);
+    /** Returns a port that was free a moment ago, and that recent calls have not returned. */
+    public static synchronized int next() {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            last = last == LAST ? FIRST : last + 1;
+            if (isFree(last)) {
+                return last;
             }
         }
-        if (ports.size() < count) {
-            throw new ClusterFaultException("there are no " + count + " free ports between " + FIRST + " and " + LAST);
-        }
-        return ports.iterator();
+        throw new ClusterFaultException("there is no free port between " + FIRST + " and " + LAST);
     }
 
     private static boolean isFree(int port) {

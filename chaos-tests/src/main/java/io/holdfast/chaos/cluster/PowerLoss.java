@@ -2,15 +2,15 @@
 package io.holdfast.chaos.cluster;
 
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.raft.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,7 +35,6 @@ import java.util.stream.Stream;
  * }</pre>
  */
 public final class PowerLoss {
-    private static final String SOURCE = "unsynced.c";
     private static final int PAGE = 4096;
     private static final long TRUNCATED = -1;
     private static final String RENAMED = "renamed-";
@@ -67,28 +66,7 @@ public final class PowerLoss {
      * @throws IOException if there is no C compiler; the message says so
      */
     public static PowerLoss prepare(Path folder) throws IOException {
-        Path source = folder.resolve(SOURCE);
-        try (InputStream in = PowerLoss.class.getResourceAsStream(SOURCE)) {
-            if (in == null) {
-                throw new IllegalStateException("not on the class path: " + SOURCE);
-            }
-            Files.copy(in, source, StandardCopyOption.REPLACE_EXISTING);
-        }
-        Path library = folder.resolve("unsynced.so").toAbsolutePath();
-        Process compiler;
-        try {
-            compiler = new ProcessBuilder(
-                            "cc", "-O2", "-shared", "-fPIC", "-pthread", "-o", library.toString(), source.toString())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
-            throw new IOException("power losses need a C compiler, and there is no cc: " + e.getMessage(), e);
-        }
-        String output = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (Children.awaitEnd(compiler, 60) != 0) {
-            throw new IOException("cc cannot build " + SOURCE + ": " + output.strip());
-        }
-        return new PowerLoss(library);
+        return new PowerLoss(NativeLibrary.compile("unsynced", folder));
     }
 
     /** Returns a plan whose nodes can lose their unsynced data. */
@@ -114,14 +92,25 @@ public final class PowerLoss {
         }
     }
 
+    /** Deletes the journals of a node whose data was deleted, because new files may get the same inodes. */
+    public static void forget(MemberConfig member) throws IOException {
+        FileTrees.delete(journal(member));
+    }
+
     /** Removes a random subset of the nodes' unsynced data. No node may run. */
     public Losses strike(ProcessCluster cluster, Random random) {
+        return strike(cluster, cluster.nodes(), random);
+    }
+
+    /** Removes a random subset of the unsynced data of these nodes, which must be down. */
+    public Losses strike(ProcessCluster cluster, List<String> nodes, Random random) {
         Losses all = new Losses(0, 0, 0);
-        for (MemberConfig member : cluster.config().members()) {
+        for (MemberConfig member :
+                nodes.stream().map(cluster.config()::requireMember).toList()) {
             try {
                 all = all.plus(strike(member.data(), journal(member), random));
             } catch (IOException e) {
-                throw new ClusterFaultException("the power loss of " + member.name() + " failed: " + e, e);
+                throw new UncheckedIOException("the power loss of " + member.name() + " failed: " + e, e);
             }
         }
         return all;

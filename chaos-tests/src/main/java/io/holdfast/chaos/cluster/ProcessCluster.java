@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -77,7 +78,14 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Starts the nodes {@code n1}, {@code n2} …, and waits until the cluster serves. */
     public static ProcessCluster start(ClusterPlan plan) {
-        ProcessCluster cluster = prepare(plan);
+        return start(plan, (config, member) -> "{}");
+    }
+
+    /**
+     * Starts nodes that advertise other addresses. The function returns the YAML of a node's key {@code advertised}.
+     */
+    public static ProcessCluster start(ClusterPlan plan, BiFunction<ClusterConfig, MemberConfig, String> advertised) {
+        ProcessCluster cluster = prepare(plan, advertised);
         try {
             cluster.nodes.values().forEach(ServerProcess::start);
             cluster.awaitAllReady();
@@ -89,18 +97,30 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    private static ProcessCluster prepare(ClusterPlan plan) {
+    private static ProcessCluster prepare(
+            ClusterPlan plan, BiFunction<ClusterConfig, MemberConfig, String> advertised) {
         try {
             Path folder = Files.createTempDirectory("holdfast-cluster-");
-            Iterator<Integer> ports = ClusterPorts.pick(3 * plan.hosts().size());
             StringBuilder yaml = new StringBuilder("cluster: chaos\nnodes:\n");
             int number = 1;
             for (NodeHost host : plan.hosts()) {
                 yaml.append("  n%d: {client: %s:%d, raft: %s:%d, http: 127.0.0.1:%d, data: n%1$d}\n"
-                        .formatted(number++, host.clients(), ports.next(), host.nodes(), ports.next(), ports.next()));
+                        .formatted(
+                                number++,
+                                host.clients(),
+                                ClusterPorts.next(),
+                                host.nodes(),
+                                ClusterPorts.next(),
+                                ClusterPorts.next()));
             }
             Path file = Files.writeString(folder.resolve("holdfast.yaml"), yaml.append(plan.settings()));
-            return new ProcessCluster(folder, ConfigReader.read(file), plan);
+            ClusterConfig direct = ConfigReader.read(file);
+            for (MemberConfig member : direct.members()) {
+                yaml.insert(
+                        yaml.indexOf("data: " + member.name()),
+                        "advertised: " + advertised.apply(direct, member) + ", ");
+            }
+            return new ProcessCluster(folder, ConfigReader.read(Files.writeString(file, yaml)), plan);
         } catch (IOException e) {
             throw new ClusterFaultException("cannot prepare a cluster's folder: " + e.getMessage(), e);
         }
@@ -115,7 +135,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Returns the addresses for {@code HoldfastClient.connect}. */
     public String addresses() {
         return config.members().stream()
-                .map(member -> member.client().toString())
+                .map(member -> member.advertisedClient().toString())
                 .collect(Collectors.joining(","));
     }
 
@@ -185,12 +205,22 @@ public final class ProcessCluster implements AutoCloseable {
         node(node).kill9();
     }
 
+    /** Kills these nodes with SIGKILL at the same moment. */
+    public void kill9(List<String> names) {
+        names.forEach(name -> node(name).beginKill9());
+        names.forEach(this::kill9);
+    }
+
     /** Kills all running nodes with SIGKILL at the same moment. */
     public void kill9All() {
-        List<ServerProcess> running =
-                nodes.values().stream().filter(node -> !node.isDown()).toList();
-        running.forEach(ServerProcess::beginKill9);
-        running.forEach(ServerProcess::kill9);
+        kill9(nodes().stream().filter(name -> !node(name).isDown()).toList());
+    }
+
+    /** Makes all running nodes write their stacks into their logs. */
+    public void dumpThreads() {
+        nodes.values().stream()
+                .filter(node -> !node.isDown() && !node.hasEndedByItself())
+                .forEach(node -> node.signal("QUIT"));
     }
 
     /** Stops the node with SIGTERM, waits until it has ended, and returns its exit code. */

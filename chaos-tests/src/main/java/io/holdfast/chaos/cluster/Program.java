@@ -43,7 +43,7 @@ public record Program(Class<?> main, String heap, List<String> prefix, List<Stri
         return new Program(main, heap, command, arguments);
     }
 
-    List<String> command(ProcessCluster cluster, String name) {
+    List<String> command(String addresses, Path folder, String name) {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -52,9 +52,9 @@ public record Program(Class<?> main, String heap, List<String> prefix, List<Stri
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Dlogback.configurationFile=io/holdfast/conf/logback-tool.xml",
-                "-Dholdfast.chaos=" + cluster.folder(),
+                "-Dholdfast.chaos=" + folder,
                 main.getName(),
-                cluster.addresses(),
+                addresses,
                 name));
         command.addAll(arguments);
         return command;

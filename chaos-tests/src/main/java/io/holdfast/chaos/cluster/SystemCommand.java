@@ -9,17 +9,18 @@ public final class SystemCommand {
     private SystemCommand() {}
 
     /**
-     * Runs a command and waits until it ends.
+     * Runs a command, waits until it ends, and returns its output.
      *
      * @throws IOException if there is no such command or it fails; the message has its output
      */
-    public static void run(String... command) throws IOException {
+    public static String run(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             if (process.waitFor() != 0) {
                 throw new IOException(String.join(" ", command) + ": " + output.strip());
             }
+            return output;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -9,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BrokenBoundTest {
     @ParameterizedTest
     @MethodSource("io.holdfast.chaos.heap.HeapBugsIT#bounds")
-    void texts_areInTheSources(BrokenBound bound) throws IOException {
-        bound.requireTexts();
+    void texts_areInTheSources(BrokenBound bound, @TempDir Path folder) throws IOException {
+        assertThat(bound.compile(folder)).isNotEmptyDirectory();
     }
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap;
 
-import static io.holdfast.chaos.heap.BrokenBound.inServer;
-import static io.holdfast.chaos.heap.BrokenBound.inStateMachine;
+import static io.holdfast.chaos.gate.SourcePatch.inServer;
+import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.chaos.gate.SourcePatch;
 import io.holdfast.chaos.heap.load.Manner;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,7 +97,7 @@ class HeapBugsIT {
     }
 
     private static Stream<BrokenBound> boundsOfTheGateway() {
-        BrokenBound.Patch noWindow =
+        SourcePatch noWindow =
                 inServer("gateway/RequestWindow.java", "WINDOW_BYTES = 4L << 20", "WINDOW_BYTES = 4L << 40");
         return Stream.of(
                 BrokenBound.of(

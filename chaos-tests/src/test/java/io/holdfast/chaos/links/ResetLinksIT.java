@@ -8,6 +8,7 @@ import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClientProcess;
 import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
+import io.holdfast.chaos.network.NodeNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos;
+
+import io.holdfast.chaos.run.Preset;
+import io.holdfast.chaos.run.RunPlan;
+import io.holdfast.client.HoldfastClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Options of the command line that select a run. */
+final class RunOptions {
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PRESET",
+            description = "Workloads and faults: ${COMPLETION-CANDIDATES}. Default: all.")
+    private Preset preset = Preset.ALL;
+
+    @Option(
+            names = "--workload",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Workloads instead of those of the preset.")
+    private List<String> workloads = new ArrayList<>();
+
+    @Option(
+            names = "--fault",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Faults instead of those of the preset, or none.")
+    private List<String> faults = new ArrayList<>();
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Injects each fault N times. Default: 1.")
+    private int rounds = 1;
+
+    @Option(names = "--minutes", paramLabel = "N", description = "Injects faults for this time, and ignores --rounds.")
+    private Optional<Double> minutes = Optional.empty();
+
+    @Option(names = "--nodes", paramLabel = "3|5", description = "Number of nodes. Default: 3.")
+    private int nodes = 3;
+
+    @Option(
+            names = "--against",
+            paramLabel = "ADDRESSES",
+            description = "Uses a running cluster, and only the faults of clients.")
+    private Optional<String> against = Optional.empty();
+
+    /** Returns the plan for a seed. */
+    RunPlan plan(long seed) {
+        try {
+            against.ifPresent(HoldfastClient.builder()::addresses);
+            return new RunPlan(
+                    workloads.isEmpty() ? preset.workloads() : workloads,
+                    faults.isEmpty()
+                            ? preset.faults()
+                            : faults.stream()
+                                    .filter(name -> !name.equals("none"))
+                                    .toList(),
+                    seed,
+                    nodes,
+                    rounds,
+                    minutes.map(count -> Duration.ofMillis(Math.round(count * 60_000))),
+                    against);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+}

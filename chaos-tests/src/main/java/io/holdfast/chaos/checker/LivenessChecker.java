@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.checker;
+
+import io.holdfast.chaos.history.History;
+import io.holdfast.chaos.history.Operation;
+import io.holdfast.chaos.history.RunKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks that nothing hangs. Workloads wait without a timeout only where the wait must end. */
+public final class LivenessChecker implements Checker {
+
+    /** Maximum time of a call without a fault. A call may have to wait until the session of a killed client expires. */
+    public static final Duration BOUND = Duration.ofSeconds(25);
+
+    @Override
+    public String description() {
+        return "A healthy majority serves, each call ends within " + BOUND.toSeconds()
+                + " s without a fault, and nodes recover.";
+    }
+
+    @Override
+    public void check(History history, Findings findings) {
+        history.of(RunKeys.STALL).forEach(stall -> findings.require(false, "The cluster made no progress.", stall));
+        List<Operation> disturbances = Select.sorted(
+                Stream.of(RunKeys.FAULT, RunKeys.RECOVERY)
+                        .flatMap(key -> history.of(key).stream())
+                        .toList(),
+                Operation::start);
+        for (Operation call : history.calls()) {
+            boolean isShort = call.end() - call.start() <= BOUND.toNanos();
+            findings.require(
+                    isShort || longestCalm(call, disturbances) <= BOUND.toNanos(),
+                    "A call hangs while the cluster is healthy.",
+                    call);
+        }
+    }
+
+    private static long longestCalm(Operation call, List<Operation> disturbances) {
+        long longest = 0;
+        long since = call.start();
+        for (Operation disturbance : disturbances) {
+            longest = Math.max(longest, Math.min(disturbance.start(), call.end()) - since);
+            since = Math.max(since, disturbance.end());
+        }
+        return Math.max(longest, call.end() - since);
+    }
+}

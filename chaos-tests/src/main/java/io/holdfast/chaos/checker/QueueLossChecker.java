@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.checker;
+
+import io.holdfast.chaos.history.History;
+import io.holdfast.chaos.history.Operation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Compares the items that were put with those that were consumed, or that the audit found in the queue. */
+final class QueueLossChecker implements Checker {
+
+    @Override
+    public String description() {
+        return "Every item that was put is consumed or still in the queue.";
+    }
+
+    @Override
+    public void check(History history, Findings findings) {
+        for (List<Operation> queue : history.objects("queue")) {
+            Select.ok(queue, "drain").forEach(drain -> check(queue, drain, findings));
+        }
+    }
+
+    private static void check(List<Operation> queue, Operation drain, Findings findings) {
+        Set<Long> found = new HashSet<>(drain.result());
+        Select.ok(queue, "take").forEach(take -> found.add(take.result(0)));
+        Select.possible(queue, "ack").forEach(ack -> found.add(ack.argument(0)));
+        List<Operation> lost = Select.ok(queue, "put").stream()
+                .filter(put -> !found.contains(put.argument(0)))
+                .toList();
+        // A process may be killed after its client has acknowledged an item, and before the worker has recorded it.
+        long excused = Select.named(queue, "take").stream()
+                .filter(Operation::isUnknown)
+                .count();
+        findings.passed(found.size());
+        findings.require(
+                lost.size() <= excused,
+                lost.size() + " items are missing, but only " + excused + " takes have an unknown outcome.",
+                lost.stream().limit(5).toList());
+    }
+}

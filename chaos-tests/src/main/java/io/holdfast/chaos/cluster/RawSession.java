@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.cluster;
+
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.StreamObserver;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Request;
+import io.holdfast.protocol.v1.Requests;
+import io.holdfast.protocol.v1.Result;
+import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.protocol.v1.SessionsGrpc;
+import io.holdfast.protocol.v1.ValueGet;
+import io.holdfast.protocol.v1.ValueQuery;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Session that stays with one node, whatever happens to that node. It sends no keep-alives. One thread sends. */
+public final class RawSession implements StreamObserver<ServerFrame>, AutoCloseable {
+
+    private static final long TTL_MILLIS = 60_000;
+
+    private final ManagedChannel channel;
+    private final StreamObserver<ClientFrame> out;
+    private final CompletableFuture<Boolean> welcome = new CompletableFuture<>();
+    private final Map<Long, Consumer<Optional<Long>>> reads = new HashMap<>();
+    private long lastId;
+    private boolean ended;
+
+    /** Begins to open a session. Closing the session also closes the channel. */
+    public RawSession(ManagedChannel channel) {
+        this.channel = channel;
+        out = SessionsGrpc.newStub(channel).connect(this);
+        out.onNext(ClientFrame.newBuilder()
+                .setHello(Hello.newBuilder()
+                        .setVersion(Limits.PROTOCOL_VERSION)
+                        .setClientName("raw")
+                        .setTtlMillis(TTL_MILLIS))
+                .build());
+    }
+
+    /** Returns a new channel to a node. */
+    public static ManagedChannel channel(String address) {
+        return NettyChannelBuilder.forTarget(address)
+                .directExecutor()
+                .usePlaintext()
+                .build();
+    }
+
+    /** Returns a session with the first node that opens one. Commas separate the addresses. */
+    public static Optional<RawSession> atLeader(String addresses) {
+        for (String address : addresses.split(",", -1)) {
+            RawSession session = new RawSession(channel(address.strip()));
+            if (session.awaitWelcome(Duration.ofSeconds(1))) {
+                return Optional.of(session);
+            }
+            session.close();
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether the node opens the session in that time. */
+    public boolean awaitWelcome(Duration patience) {
+        return welcome.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Returns the address of the node. */
+    public String address() {
+        return channel.authority();
+    }
+
+    public synchronized boolean isOpen() {
+        return !ended;
+    }
+
+    /** Returns the number of reads without an answer. */
+    public synchronized int unanswered() {
+        return reads.size();
+    }
+
+    /** Reads a shared value without blocking. The receiver gets no number if the stream ends or the node refuses. */
+    public synchronized void read(long object, Consumer<Optional<Long>> receiver) {
+        if (ended) {
+            receiver.accept(Optional.empty());
+            return;
+        }
+        reads.put(++lastId, receiver);
+        Query.Builder query = Query.newBuilder()
+                .setId(lastId)
+                .setValue(ValueQuery.newBuilder().setObject(object).setGet(ValueGet.getDefaultInstance()));
+        out.onNext(ClientFrame.newBuilder()
+                .setRequests(
+                        Requests.newBuilder().addRequests(Request.newBuilder().setQuery(query)))
+                .build());
+    }
+
+    @Override
+    public synchronized void onNext(ServerFrame frame) {
+        welcome.complete(frame.hasWelcome());
+        for (Result result : frame.getResults().getResultsList()) {
+            Consumer<Optional<Long>> receiver = reads.remove(result.getId());
+            if (receiver != null) {
+                receiver.accept(Optional.of(result.getAnswer())
+                        .filter(Answer::hasValue)
+                        .map(answer -> answer.getValue().getValue().getInteger()));
+            }
+        }
+        if (frame.hasNotLeader() || frame.hasSessionEnded() || frame.hasRefused()) {
+            onCompleted();
+        }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        onCompleted();
+    }
+
+    @Override
+    public synchronized void onCompleted() {
+        ended = true;
+        welcome.complete(false);
+        reads.values().forEach(receiver -> receiver.accept(Optional.empty()));
+        reads.clear();
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

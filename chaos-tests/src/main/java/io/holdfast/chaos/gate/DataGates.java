@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.gate;
+
+import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
+
+import java.util.List;
+
+/** Bugs in queues, values and lists. */
+final class DataGates {
+
+    private static final String QUEUE = "queue/QueueEditor.java";
+
+    static final List<RedGate> ALL = List.of(
+            new RedGate(
+                    "item-skipped",
+                    "queue-loss",
+                    "queue",
+                    "",
+                    inStateMachine(
+                            QUEUE,
+                            "row.setLastOrder(row.getLastOrder() + 1);",
+                            "row.setLastOrder(row.getLastOrder() + 1); if (row.getLastOrder() == 10) continue;")),
+            new RedGate(
+                    "item-delivered-after-ack",
+                    "queue-duplicate",
+                    "queue",
+                    "",
+                    inStateMachine(
+                            "queue/QueueDeliveries.java",
+                            "queue.finish(1);",
+                            "if (orders.get(0) == 10 && item.getDeliveries() < 3) queue.putBack(10, item); else queue.finish(1);")),
+            new RedGate(
+                    "items-reordered",
+                    "queue-order",
+                    "queue",
+                    "",
+                    inStateMachine(QUEUE, "insert(row.getLastOrder(), ", "insert((row.getLastOrder() + 1) ^ 1, ")),
+            new RedGate(
+                    "queue-bound-ignored",
+                    "queue-bound",
+                    "queue",
+                    "",
+                    inStateMachine(QUEUE, "row.getSize() + values <= row.getMaxsize()", "values <= row.getMaxsize()")),
+            new RedGate(
+                    "join-returns-early",
+                    "queue-join",
+                    "queue",
+                    "",
+                    inStateMachine(
+                            "queue/QueueMachine.java",
+                            "if (queue.row.getUnfinished() == 0) {",
+                            "if (queue.row.getDelivered() == 0) {")),
+            new RedGate(
+                    "write-lost",
+                    "register",
+                    "value",
+                    "",
+                    inStateMachine(
+                            "value/ValueMachine.java",
+                            "if (change.update() != null) {",
+                            "if (change.update() != null && context.revision() % 50 != 0) {")),
+            new RedGate(
+                    "append-misplaced",
+                    "sequence",
+                    "list",
+                    "",
+                    inStateMachine(
+                            "list/ListMachine.java",
+                            "elements.insert(elements.size(), values);",
+                            "elements.insert(elements.size() == 30 ? 0 : elements.size(), values);")));
+
+    private DataGates() {}
+}

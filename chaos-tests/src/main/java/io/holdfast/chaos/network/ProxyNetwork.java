@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.network;
+
+import io.holdfast.chaos.cluster.ClusterPorts;
+import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.MemberConfig;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Proxies for each directed pair of nodes, and from the clients to each node. One thread controls it. */
+public final class ProxyNetwork implements AutoCloseable {
+
+    /** Name of the party that consists of all clients. */
+    public static final String CLIENTS = "clients";
+
+    private record Route(String from, String to, TcpProxy proxy) {}
+
+    private final String host;
+    private final List<Route> routes = new ArrayList<>();
+    private final Map<List<String>, Link> links = new HashMap<>();
+    private final Set<String> down = new HashSet<>();
+
+    /** @param host the address of this process that all nodes reach */
+    public ProxyNetwork(String host) {
+        this.host = host;
+    }
+
+    /** Starts the proxies that lead to a node, and returns the value of its key {@code advertised}. */
+    public String advertise(ClusterConfig config, MemberConfig node) {
+        String toNodes = config.members().stream()
+                .map(MemberConfig::name)
+                .filter(other -> !other.equals(node.name()))
+                .map(other -> other + ": {client: " + open(other, node.name(), node.client()) + ", raft: "
+                        + open(other, node.name(), node.raft()) + "}")
+                .collect(Collectors.joining(", "));
+        return "{client: " + open(CLIENTS, node.name(), node.client()) + ", to: {" + toNodes + "}}";
+    }
+
+    /** Starts a proxy, and returns its address. */
+    Endpoint open(String from, String to, Endpoint target) {
+        Endpoint address = new Endpoint(host, ClusterPorts.next());
+        TcpProxy proxy = new TcpProxy(address, target, link(from, to), link(to, from));
+        proxy.listen(true);
+        routes.add(new Route(from, to, proxy));
+        return address;
+    }
+
+    /** Returns one direction between two parties. */
+    public Link link(String from, String to) {
+        return links.computeIfAbsent(List.of(from, to), pair -> new Link());
+    }
+
+    /** Returns both directions between a party and each of the others. */
+    public List<Link> links(String party, List<String> others) {
+        return others.stream()
+                .flatMap(other -> Stream.of(link(party, other), link(other, party)))
+                .toList();
+    }
+
+    /** Resets the connections between a party and the others, and refuses new ones. Returns their number. */
+    public int reset(String party, List<String> others) {
+        between(party, others).forEach(proxy -> proxy.listen(false));
+        return apply(party, others, ProxiedConnection::reset);
+    }
+
+    /**
+     * Ends the connections between a party and the others only on the side that accepted them. Returns their number.
+     */
+    public int halfOpen(String party, List<String> others) {
+        return apply(party, others, ProxiedConnection::halfOpen);
+    }
+
+    private int apply(String party, List<String> others, Consumer<ProxiedConnection> action) {
+        List<ProxiedConnection> connections = between(party, others)
+                .flatMap(proxy -> proxy.connections().stream())
+                .toList();
+        connections.forEach(action);
+        return connections.size();
+    }
+
+    private Stream<TcpProxy> between(String party, List<String> others) {
+        return routes.stream()
+                .filter(route -> (route.from().equals(party) && others.contains(route.to()))
+                        || (route.to().equals(party) && others.contains(route.from())))
+                .map(Route::proxy);
+    }
+
+    /** Notes whether a node runs. The proxies to a node that is down refuse connections, as its own ports do. */
+    public void setRunning(String node, boolean isRunning) {
+        if (isRunning) {
+            down.remove(node);
+        } else {
+            down.add(node);
+        }
+        routes.stream()
+                .filter(route -> route.to().equals(node))
+                .forEach(route -> route.proxy().listen(isRunning));
+    }
+
+    /** Returns the number of bytes that faults held back, delayed or discarded since the last call or healing. */
+    public long takeAffectedBytes() {
+        return links.values().stream().mapToLong(Link::takeAffectedBytes).sum();
+    }
+
+    /** Ends all faults, and resets the connections that cannot continue. */
+    public void heal() {
+        links.values().forEach(Link::heal);
+        for (Route route : routes) {
+            route.proxy().listen(!down.contains(route.to()));
+            route.proxy().connections().stream()
+                    .filter(ProxiedConnection::isSilent)
+                    .forEach(ProxiedConnection::reset);
+        }
+        takeAffectedBytes();
+    }
+
+    @Override
+    public void close() {
+        links.values().forEach(Link::heal);
+        for (Route route : routes) {
+            route.proxy().listen(false);
+            route.proxy().connections().forEach(ProxiedConnection::reset);
+        }
+    }
+}

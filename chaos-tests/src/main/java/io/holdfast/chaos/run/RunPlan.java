@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.run;
+
+import io.holdfast.chaos.fault.Fault;
+import io.holdfast.chaos.part.Parts;
+import io.holdfast.chaos.workload.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Settings of one run.
+ *
+ * @param rounds the number of times that the run injects each fault, if it has no duration
+ * @param duration the time after which the run begins no further fault
+ * @param against the addresses of a cluster that the user runs; empty if the run starts its own
+ */
+public record RunPlan(
+        List<String> workloads,
+        List<String> faults,
+        long seed,
+        int nodes,
+        int rounds,
+        Optional<Duration> duration,
+        Optional<String> against) {
+
+    /** @throws IllegalArgumentException if a setting is invalid; the message names the valid values */
+    public RunPlan {
+        workloads = workloads.stream().distinct().sorted().toList();
+        faults = faults.stream().distinct().sorted().toList();
+        workloads.forEach(name -> Parts.named(Workload.class, name));
+        faults.forEach(name -> Parts.named(Fault.class, name));
+        if (nodes != 3 && nodes != 5) {
+            throw new IllegalArgumentException("--nodes is " + nodes + ". Use 3 or 5.");
+        }
+        if (rounds < 1 || duration.filter(time -> time.toSeconds() < 1).isPresent()) {
+            throw new IllegalArgumentException(
+                    "The run would be empty. Use a positive number of --rounds or --minutes.");
+        }
+    }
+
+    /** Returns the command that repeats the run. */
+    public String command() {
+        return "bin/holdfast chaos --seed " + seed
+                + duration.map(time -> " --minutes " + time.toMillis() / 60_000.0)
+                        .orElse(" --rounds " + rounds)
+                + against.map(addresses -> " --against " + addresses).orElse(" --nodes " + nodes)
+                + (workloads.equals(Parts.names(Workload.class)) ? "" : " --workload " + String.join(",", workloads))
+                + (faults.equals(Parts.names(Fault.class))
+                        ? ""
+                        : " --fault " + (faults.isEmpty() ? "none" : String.join(",", faults)));
+    }
+}

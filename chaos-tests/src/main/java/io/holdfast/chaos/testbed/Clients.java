@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.testbed;
+
+import io.holdfast.chaos.checker.LivenessChecker;
+import io.holdfast.chaos.cluster.Await;
+import io.holdfast.chaos.cluster.ClientProcess;
+import io.holdfast.chaos.cluster.ClusterFaultException;
+import io.holdfast.chaos.cluster.Program;
+import io.holdfast.chaos.history.Recorder;
+import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.workload.WorkloadProgram;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
+import java.util.stream.LongStream;
+
+/**
+ * Client processes of a run, which execute {@link WorkloadProgram}. One thread controls them; any thread may read their
+ * progress.
+ */
+public final class Clients implements AutoCloseable {
+
+    private static final int PROCESSES = 2;
+    private static final Duration START_PATIENCE = Duration.ofMinutes(2);
+
+    /** Time after which a call that still runs has exceeded the bound of liveness. */
+    private static final Duration PATIENCE = LivenessChecker.BOUND.plusSeconds(1);
+
+    // Words of a status line.
+    private static final int ACKNOWLEDGED = 1;
+    private static final int OLDEST_OPEN = 2;
+    private static final int NEWEST_ACKNOWLEDGED = 3;
+
+    private final String addresses;
+    private final Path logs;
+    private final IntFunction<Program> programs;
+    private final Recorder recorder;
+    private final List<ClientProcess> all = new CopyOnWriteArrayList<>();
+    private final List<ClientProcess> running = new CopyOnWriteArrayList<>();
+
+    /** @param programs returns the program of the process with a number */
+    public Clients(String addresses, Path logs, IntFunction<Program> programs, Recorder recorder) {
+        this.addresses = addresses;
+        this.logs = logs;
+        this.programs = programs;
+        this.recorder = recorder;
+    }
+
+    /** Returns the addresses at which clients reach the nodes. */
+    public String addresses() {
+        return addresses;
+    }
+
+    /** Starts the missing processes, and waits until each has an acknowledged call. */
+    public void start() {
+        while (running.size() < PROCESSES) {
+            int number = all.size() + 1;
+            ClientProcess process = ClientProcess.start(addresses, logs, "p" + number, programs.apply(number));
+            all.add(process);
+            running.add(process);
+        }
+        Await.until(
+                START_PATIENCE,
+                () -> status(running, ACKNOWLEDGED).filter(count -> count > 0).count() == PROCESSES,
+                "a new client has no acknowledged call");
+    }
+
+    /** Returns a random running process. */
+    public ClientProcess any(Random random) {
+        return running.get(random.nextInt(running.size()));
+    }
+
+    /** Sends a command to a process, and returns the number in its response. */
+    public long send(ClientProcess process, String command) {
+        return process.ask(command, PATIENCE).number(1);
+    }
+
+    /** Sends a command to all processes, and returns the sum of the numbers in their responses. */
+    public long sendAll(String command) {
+        return running.stream()
+                .filter(ClientProcess::isAlive)
+                .mapToLong(process -> send(process, command))
+                .sum();
+    }
+
+    /** Kills a process with SIGKILL. */
+    public void kill(ClientProcess process) {
+        end(process, WorkloadProgram.CLIENTS);
+    }
+
+    private void end(ClientProcess process, long openSessions) {
+        running.remove(process);
+        process.kill9();
+        recorder.note(RunKeys.EXIT, process.name(), "", openSessions);
+    }
+
+    /** Returns the number of acknowledged calls. */
+    public long acknowledged() {
+        return status(all, ACKNOWLEDGED).sum();
+    }
+
+    /** Returns the start of the oldest call that has not ended, by {@link System#nanoTime()}. */
+    public long oldestOpen() {
+        return status(running, OLDEST_OPEN).min().orElse(System.nanoTime());
+    }
+
+    /** Returns whether the cluster has acknowledged a call that began after that instant. */
+    public boolean isServedSince(long nanos) {
+        return status(running, NEWEST_ACKNOWLEDGED).anyMatch(start -> start > nanos);
+    }
+
+    /** Waits until the cluster acknowledges a call that begins from now on. */
+    public void awaitService() {
+        long now = System.nanoTime();
+        Await.until(PATIENCE, () -> isServedSince(now), "a healthy majority has acknowledged no call");
+    }
+
+    /** Waits until the calls that run now have ended. Otherwise the next fault could end a call that hangs. */
+    public void awaitOpenCalls() {
+        long now = System.nanoTime();
+        Await.until(PATIENCE, () -> oldestOpen() > now, "calls have not ended");
+    }
+
+    /** Stops the workers, lets one client read the final state, and ends the processes. */
+    public void finish() {
+        sendAll("stop");
+        running.forEach(process -> process.await("stopped", PATIENCE));
+        send(running.get(0), "audit");
+        if (running.get(0).await("audited ", PATIENCE).number(1) == 0) {
+            throw new ClusterFaultException("a call of the audit failed although the cluster is healthy");
+        }
+        sendAll("close");
+        running.forEach(process -> end(process, 0));
+    }
+
+    private static LongStream status(List<ClientProcess> processes, int word) {
+        return processes.stream()
+                .flatMap(process -> process.last("status ").stream())
+                .mapToLong(line -> line.number(word));
+    }
+
+    @Override
+    public void close() {
+        running.forEach(ClientProcess::close);
+    }
+}

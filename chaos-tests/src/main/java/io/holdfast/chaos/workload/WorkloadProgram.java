@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.workload;
+
+import io.holdfast.chaos.cluster.Await;
+import io.holdfast.chaos.cluster.Program;
+import io.holdfast.chaos.history.HistoryFile;
+import io.holdfast.chaos.history.Recorder;
+import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.part.Parts;
+import io.holdfast.client.ConnectionState;
+import io.holdfast.client.HoldfastClient;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Client process of a run. Each of its clients has one worker for each workload. It halts when its input closes.
+ *
+ * <pre>
+ * input       effect                                              output
+ *             every 100 ms                                        status ACKNOWLEDGED OLDEST_OPEN NEWEST_ACKNOWLEDGED
+ *             after the loss of a session                         lost
+ * hold        workers keep their next grants for a while          hold WORKERS_THAT_HOLD
+ * resume      they continue                                       resume 0
+ * interrupt   interrupts workers that wait for a grant            interrupt WORKERS
+ * dump        writes all stacks to standard error                 dump THREADS
+ * stop        workers end after their steps                       stop 0; later: stopped
+ * audit       one client reads the final state                    audit 0; later: audited COMPLETE
+ * close       closes the clients                                  close 0
+ * </pre>
+ */
+public final class WorkloadProgram {
+
+    /** Number of clients, and so of sessions, in one process. */
+    public static final int CLIENTS = 2;
+
+    /** TTL of the sessions: the default of the client. */
+    public static final Duration TTL = Duration.ofSeconds(10);
+
+    private static final long GRACE_MILLIS = 2_000;
+    private static final long UNIQUE_PER_PROCESS = 100_000_000;
+
+    private final String addresses;
+    private final String name;
+    private final HistoryFile history;
+    private final String prefix;
+    private final Random seeds;
+    private final List<String> workloads;
+    private final AtomicLong unique;
+    private final List<HoldfastClient> clients = new CopyOnWriteArrayList<>();
+    private final List<Worker> workers = new CopyOnWriteArrayList<>();
+    private final AtomicInteger holders = new AtomicInteger();
+    private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
+    private volatile boolean stopping;
+
+    private WorkloadProgram(String[] args) throws IOException {
+        addresses = args[0];
+        name = args[1];
+        history = new HistoryFile(Path.of(args[2]), name);
+        prefix = args[3];
+        unique = new AtomicLong(Long.parseLong(args[4]) * UNIQUE_PER_PROCESS);
+        seeds = new Random(Long.parseLong(args[5]) + unique.get());
+        workloads = List.of(args[6].split(","));
+    }
+
+    /**
+     * Returns the program of one process.
+     *
+     * @param prefix the beginning of the names of all objects
+     * @param number a positive number that no other process of the run has
+     */
+    public static Program of(Path history, String prefix, int number, long seed, List<String> workloads) {
+        return Program.of(
+                WorkloadProgram.class,
+                List.of(
+                        history.toString(),
+                        prefix,
+                        Integer.toString(number),
+                        Long.toString(seed),
+                        String.join(",", workloads)));
+    }
+
+    public static void main(String[] args) throws IOException {
+        WorkloadProgram program = new WorkloadProgram(args);
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, failure) -> new Recorder(program.history, program.name, () -> 0)
+                        .note(RunKeys.ERROR, thread.getName(), failure.toString()));
+        new Thread(program::work, "workers").start();
+        new Thread(program::report, "status").start();
+        try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+            in.lines().forEach(command -> System.out.println(command + " " + program.execute(command)));
+        } finally {
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private void work() {
+        for (int i = 0; i < CLIENTS; i++) {
+            addClient(name + "." + i);
+        }
+        workers.stream()
+                .map(worker -> CompletableFuture.runAsync(
+                        worker::run, task -> new Thread(task, worker.recorder().worker()).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+        System.out.println("stopped");
+    }
+
+    private void addClient(String clientName) {
+        HoldfastClient client = connect(clientName);
+        clients.add(client);
+        Recorder recorder = new Recorder(history, clientName, client::sessionId);
+        AtomicLong session = new AtomicLong(client.sessionId());
+        client.addListener((now, before) -> {
+            if (now == ConnectionState.LOST) {
+                recorder.note(
+                        RunKeys.SESSION, "lost", before.name(), session.getAndSet(0), TTL.toMillis(), GRACE_MILLIS);
+                System.out.println("lost");
+            } else if (now == ConnectionState.CONNECTED) {
+                session.compareAndSet(0, client.sessionId());
+            }
+        });
+        for (Workload workload : Parts.all(Workload.class)) {
+            if (workloads.contains(workload.name())) {
+                workers.add(new Worker(
+                        this,
+                        client,
+                        workload,
+                        new Recorder(history, clientName + "." + workload.name(), client::sessionId),
+                        seeds.nextLong()));
+            }
+        }
+    }
+
+    HoldfastClient connect(String clientName) {
+        return HoldfastClient.builder()
+                .addresses(addresses)
+                .clientName(clientName)
+                .hostName("chaos")
+                .ttl(TTL)
+                .connect();
+    }
+
+    private void report() {
+        while (true) {
+            System.out.println("status " + history.acknowledged() + " " + history.oldestOpen() + " "
+                    + history.newestAcknowledged());
+            Await.pause(100);
+        }
+    }
+
+    private long execute(String command) {
+        switch (command) {
+            case "hold" -> {
+                resumed = new CompletableFuture<>();
+                Await.pause(1_000);
+                return holders.get();
+            }
+            case "interrupt" -> {
+                return workers.stream().filter(Worker::interrupt).count();
+            }
+            case "dump" -> {
+                return dump();
+            }
+            case "resume" -> resumed.complete(true);
+            case "stop" -> stopping = true;
+            case "audit" -> new Thread(this::audit, "audit").start();
+            case "close" -> clients.forEach(HoldfastClient::close);
+            default -> throw new IllegalArgumentException("no such command: " + command);
+        }
+        return 0;
+    }
+
+    private void audit() {
+        boolean isComplete = workers.stream().limit(workloads.size()).allMatch(Worker::audit);
+        System.out.println("audited " + (isComplete ? 1 : 0));
+    }
+
+    private static long dump() {
+        Map<Thread, StackTraceElement[]> stacks = Thread.getAllStackTraces();
+        stacks.forEach((thread, stack) -> {
+            System.err.println("\n\"" + thread.getName() + "\" " + thread.getState());
+            Arrays.stream(stack).forEach(frame -> System.err.println("\tat " + frame));
+        });
+        return stacks.size();
+    }
+
+    void holdIfRequested() {
+        holders.incrementAndGet();
+        resumed.join();
+        holders.decrementAndGet();
+    }
+
+    /** Returns a positive number that no other call returns in any process of the run. */
+    long unique() {
+        return unique.incrementAndGet();
+    }
+
+    /** Returns the maximum pause between two steps. It keeps the total load the same for any number of workloads. */
+    int thinkMillis() {
+        return 25 * workloads.size();
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    String addresses() {
+        return addresses;
+    }
+
+    String prefix() {
+        return prefix;
+    }
+}

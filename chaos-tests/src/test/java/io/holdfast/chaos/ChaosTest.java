@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.chaos.fault.Fault;
+import io.holdfast.chaos.part.Parts;
+import io.holdfast.chaos.run.Preset;
+import io.holdfast.chaos.workload.Workload;
+import io.holdfast.client.inspect.ObjectKind;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Arrays;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the command line and its documentation without a cluster. */
+class ChaosTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "--fault meteor, kill-leader",
+        "--workload stack, queue",
+        "--nodes 4, Use 3 or 5",
+        "--minutes 0, positive",
+        "soak --rounds 0, positive",
+        "smok, SMOKE",
+        "redgate none, --list",
+        "--against host:99999, 99999"
+    })
+    void wrongUsage_exitsWith2_andNamesTheRemedy(String arguments, String remedy) {
+        StringWriter errors = new StringWriter();
+
+        int code = Chaos.commandLine().setErr(new PrintWriter(errors, true)).execute(arguments.split(" "));
+
+        assertThat(code).isEqualTo(2);
+        assertThat(errors.toString()).contains(remedy);
+    }
+
+    @Test
+    void presets_nameExistingParts() {
+        for (Preset preset : Preset.values()) {
+            assertThat(preset.faults()).isSubsetOf(Parts.names(Fault.class));
+            assertThat(preset.workloads()).isSubsetOf(Parts.names(Workload.class));
+        }
+    }
+
+    @Test
+    void everyKindOfObject_hasAWorkload() {
+        assertThat(Arrays.stream(ObjectKind.values()).filter(kind -> kind != ObjectKind.UNKNOWN))
+                .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                .isSubsetOf(Parts.names(Workload.class));
+    }
+}
