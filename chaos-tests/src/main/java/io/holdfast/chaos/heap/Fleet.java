@@ -76,9 +76,10 @@ final class Fleet {
         Program program = Program.of(
                         LoadProgram.class,
                         List.of(Long.toString(random.nextLong()), manner.name(), Integer.toString(clients)))
-                .withHeap(manner == Manner.GREEDY ? "2g" : "512m")
-                .yielding();
-        ClientProcess process = ClientProcess.start(cluster, name, program);
+                .withHeap(manner == Manner.GREEDY ? "2g" : "512m");
+        // Sorting a large list takes minutes, in which a client at the lowest priority may lose its session.
+        ClientProcess process =
+                ClientProcess.start(cluster, name, manner == Manner.LARGE ? program : program.yielding());
         all.add(process);
         running.add(new Member(process, manner, clients));
     }
