@@ -120,7 +120,9 @@ public final class NodeView implements NodeInfo {
         RaftNode now = raft.get();
         return switch (state) {
             case FORMING, NODE_STATE_UNSPECIFIED, UNRECOGNIZED ->
-                "forming: waiting until all nodes of the configuration respond";
+                folder.peers().isEmpty()
+                        ? "forming: waiting until all nodes of the configuration respond"
+                        : "recovering: loading the snapshot and the log";
             case UNADMITTED ->
                 "the cluster has a member of this name, but this data folder is empty: run 'bin/holdfast member"
                         + " replace "

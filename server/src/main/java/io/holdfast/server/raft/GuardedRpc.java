@@ -18,7 +18,10 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a {@link VoteGuard} to the vote requests that Ratis' server sends and receives. */
+/**
+ * Applies a {@link VoteGuard} to the vote requests that Ratis sends and receives, and {@link PeerRoutes} to the peers
+ * that it connects to.
+ */
 final class GuardedRpc {
     private GuardedRpc() {}
 

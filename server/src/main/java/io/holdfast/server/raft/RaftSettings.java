@@ -70,9 +70,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(64 * MEBI));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(4 * MEBI));
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(8 * MEBI));
-        // By default, the leader sends at most one message per millisecond to a follower, and messages with a new
-        // commit index count. So the next command of a caller that waits for each result would wait behind the commit
-        // index of the previous command. The gateway itself joins small commands into large entries.
+        // By default, the leader sends at most one message per millisecond to a follower, to collect entries. The
+        // gateway itself joins small commands into large entries.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         // By default, the leader waits 1 to 5 s after each of the later steps back in the log of a follower that has
         // diverged.
