@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 /** Command {@code chaos soak}. */
 @Command(
         name = "soak",
-        description =
-                "Repeats a run with a new seed each time, until it is stopped. Keeps the reports of runs that are not valid, and lists all runs in soak.log.",
+        description = "Repeats a run with a new seed each time, until it is stopped. Keeps the "
+                + "reports of runs that are not valid, and lists all runs in soak.log.",
         mixinStandardHelpOptions = true)
 final class SoakCommand implements Callable<Integer> {
 

@@ -11,7 +11,8 @@ final class ResetClientsFault implements Fault {
 
     @Override
     public String description() {
-        return "Resets the connections of clients after the leader has applied their commands, and before they receive the results.";
+        return "Resets the connections of clients after the leader has applied their "
+                + "commands, and before they receive the results.";
     }
 
     @Override

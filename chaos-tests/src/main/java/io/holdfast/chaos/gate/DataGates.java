@@ -28,7 +28,8 @@ final class DataGates {
                     inStateMachine(
                             "queue/QueueDeliveries.java",
                             "queue.finish(1);",
-                            "if (orders.get(0) == 10 && item.getDeliveries() < 3) queue.putBack(10, item); else queue.finish(1);")),
+                            "if (orders.get(0) == 10 && item.getDeliveries() < 3) queue.putBack(10, "
+                                    + "item); else queue.finish(1);")),
             new RedGate(
                     "items-reordered",
                     "queue-order",

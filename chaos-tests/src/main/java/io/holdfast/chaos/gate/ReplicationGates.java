@@ -124,7 +124,8 @@ final class ReplicationGates {
                     inStateMachine(
                             "core/SessionTeardown.java",
                             "() -> context.references().release(object));",
-                            "() -> { context.references().release(object); context.references().release(object); });")));
+                            "() -> { context.references().release(object); "
+                                    + "context.references().release(object); });")));
 
     private ReplicationGates() {}
 }

@@ -28,7 +28,8 @@ final class SynchronizerGates {
                     "rlock",
                     "",
                     inStateMachine(LOCK, ACQUIRE, """
-                    case ACQUIRE -> acquire(context, object, context.now() - lock.getSince() < 100_000_000 ? lock : freed(context, object, lock),
+                    case ACQUIRE -> acquire(context, object, context.now() - lock.getSince() < 100_000_000
+                            ? lock : freed(context, object, lock),
                     """),
                     inStateMachine(LOCK, "implements KindMachine {", """
                     implements KindMachine {
@@ -62,7 +63,8 @@ final class SynchronizerGates {
                     inStateMachine(
                             "lock/LockOwnership.java",
                             ": grantNext(context, object, now, first);",
-                            ": grantNext(context, object, now, context.waiters().waiter(object, now.getWaiters().getTail()));")),
+                            ": grantNext(context, object, now, context.waiters().waiter(object, "
+                                    + "now.getWaiters().getTail()));")),
             new RedGate(
                     "guard-ignored",
                     "fencing",

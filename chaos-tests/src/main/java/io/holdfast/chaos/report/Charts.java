@@ -51,8 +51,8 @@ final class Charts {
                 .mapToObj(i -> latencies(byEnd.getOrDefault(i, List.of())))
                 .toList();
         Markup chart = new Markup()
-                .add(
-                        "<p class='hint'><i class='fault'></i>fault <i class='recovery'></i>recovery</p><div class='chart'>");
+                .add("<p class='hint'><i class='fault'></i>fault <i "
+                        + "class='recovery'></i>recovery</p><div class='chart'>");
         lane(chart, "fault", RunKeys.FAULT, Operation::name);
         lane(chart, "leader, term", RunKeys.LEADER, leader -> leader.name() + ", " + leader.argument(0));
         rate(chart, buckets);
@@ -146,8 +146,9 @@ final class Charts {
     /** Returns one row for each worker, grouped by workload. */
     Markup workers() {
         Markup chart = new Markup()
-                .add(
-                        "<p class='hint'><i class='ok'></i>acknowledged <i class='failed'></i>no effect <i class='slow'></i>longer than 1 s <i class='open'></i>unknown outcome</p><div class='chart rows'>");
+                .add("<p class='hint'><i class='ok'></i>acknowledged <i class='failed'></i>no "
+                        + "effect <i class='slow'></i>longer than 1 s <i class='open'></i>unknown "
+                        + "outcome</p><div class='chart rows'>");
         lane(chart, "fault", RunKeys.FAULT, Operation::name);
         history.calls().stream()
                 .collect(Collectors.groupingBy(

@@ -81,10 +81,11 @@ public final class HtmlReport {
         if (result.history().of(RunKeys.FAULT).isEmpty()) {
             return;
         }
-        page.add(
-                "<h2>Faults</h2><p class='hint'>The gap is the longest time without an acknowledgement. The last column is the time from the end of the fault until the next acknowledgement.</p>");
-        page.add(
-                "<table><tr><th>Fault<th class='n'>At, s<th class='n'>For, s<th>Evidence<th class='n'>Gap, ms<th class='n'>Resumed, ms");
+        page.add("<h2>Faults</h2><p class='hint'>The gap is the longest time without an "
+                + "acknowledgement. The last column is the time from the end of the fault until"
+                + " the next acknowledgement.</p>");
+        page.add("<table><tr><th>Fault<th class='n'>At, s<th class='n'>For, s<th>Evidence<th "
+                + "class='n'>Gap, ms<th class='n'>Resumed, ms");
         for (FaultGap gap : FaultGap.all(result.history())) {
             Operation fault = gap.fault();
             page.add(
@@ -101,8 +102,9 @@ public final class HtmlReport {
     }
 
     private void latencies() {
-        page.add(
-                "<h2>Workloads</h2><p class='hint'>Latencies are those of acknowledged calls, including the time that they wait for other workers. Most calls without an effect have timed out.</p><table><tr><th>Workload");
+        page.add("<h2>Workloads</h2><p class='hint'>Latencies are those of acknowledged calls,"
+                + " including the time that they wait for other workers. Most calls without an "
+                + "effect have timed out.</p><table><tr><th>Workload");
         List.of("Acknowledged", "No effect", "Unknown", "p50, ms", "p99, ms", "Max, ms")
                 .forEach(title -> page.add("<th class='n'>%s", title));
         result.history().calls().stream()

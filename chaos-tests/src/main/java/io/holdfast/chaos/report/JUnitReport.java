@@ -18,7 +18,8 @@ public final class JUnitReport {
                 .count();
         Markup xml = new Markup()
                 .add(
-                        "<?xml version='1.0' encoding='UTF-8'?>%n<testsuite name='chaos' tests='%d' failures='%d' errors='%d'>%n",
+                        "<?xml version='1.0' encoding='UTF-8'?>%n<testsuite name='chaos' tests='%d' "
+                                + "failures='%d' errors='%d'>%n",
                         result.findings().size(), result.violated().size(), unknown);
         for (Findings findings : result.findings()) {
             xml.add(

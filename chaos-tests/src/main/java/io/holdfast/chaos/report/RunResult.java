@@ -55,7 +55,8 @@ public record RunResult(Path folder, String command, History history, List<Findi
         List<Operation> calls = history.calls();
         return String.format(
                 Locale.ROOT,
-                "%,d calls in %d s, %,d of them with an unknown outcome. Faults: %d. Rules: %d; the slowest check took %,d ms.",
+                "%,d calls in %d s, %,d of them with an unknown outcome. Faults: %d. Rules: "
+                        + "%d; the slowest check took %,d ms.",
                 calls.size(),
                 TimeUnit.NANOSECONDS.toSeconds(history.end()),
                 calls.stream().filter(Operation::isUnknown).count(),

@@ -156,7 +156,8 @@ public final class ChaosRun {
                 }
                 nodes.ifPresent(Nodes::recordHashes);
             } catch (ClusterFaultException | CommandFailedException | ClusterUnavailableException e) {
-                recorder.note(RunKeys.STALL, "stall", e.getMessage() + "\n" + HangDiagnosis.collect(bed, history()));
+                recorder.note(RunKeys.STALL, "stall", String.valueOf(e.getMessage()));
+                recorder.note(RunKeys.STALL, "diagnosis", HangDiagnosis.collect(bed, history()));
             } catch (ExecutionException | RuntimeException e) {
                 incomplete = "The run itself failed: " + e;
                 e.printStackTrace(out);

@@ -8,6 +8,7 @@ import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.event.SharedEvent;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Follows the life of an anonymous object. An object that is deleted early causes an unexpected exception, and one that
@@ -36,7 +37,10 @@ final class HandleWorkload implements Workload {
                 new Recorder(dict.recorder().file(), dict.recorder().worker(), () -> 0);
         if (new Recorded<>(dict.key(), dict.key(), otherSession)
                 .succeeds("create", name -> create(worker.program(), name, key), key)) {
-            SharedEvent nested = dict.call("get", object -> object.getOrThrow(key), key);
+            SharedEvent nested = dict.call(
+                    "get",
+                    object -> Objects.requireNonNull(object.getOrThrow(key), "the nested object was deleted"),
+                    key);
             dict.call("use", object -> nested.isSet(), nested.id());
             dict.run("remove", object -> object.remove(key), key);
             dict.run("reclaim", object -> awaitDeletion(nested), nested.id());
