@@ -13,6 +13,7 @@ import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.OtherClusterException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.event.SharedEvent;
+import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockOptions;
@@ -83,6 +84,9 @@ class OtherClusterTest {
         SharedEvent event = client.event("event");
         uses.put("set an event", event::set);
         uses.put("wait for an event", () -> event.await(SHORT));
+        SharedLatch latch = client.latch("latch", 2);
+        uses.put("count a latch down", latch::countDown);
+        uses.put("wait for a latch", () -> latch.await(SHORT));
         return uses;
     }
 

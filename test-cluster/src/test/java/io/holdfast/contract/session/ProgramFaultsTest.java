@@ -52,6 +52,7 @@ class ProgramFaultsTest {
         SharedCondition condition = rlock.condition(name + "/condition");
         SharedSemaphore semaphore = client.boundedSemaphore(name + "/semaphore", 1);
         var event = client.event(name + "/event");
+        var latch = client.latch(name + "/latch", 0);
         var barrier = client.barrier(name + "/barrier", 1);
         var queue = client.queue(name + "/queue", String.class);
         var dict = client.dict(name + "/dict", String.class, Long.class);
@@ -74,6 +75,7 @@ class ProgramFaultsTest {
                     semaphore.release();
                 },
                 () -> event.await(Duration.ZERO),
+                () -> latch.await(Duration.ZERO),
                 barrier::await,
                 () -> queue.add("item"),
                 queue::poll,
