@@ -45,6 +45,9 @@ public final class Limits {
      * older release may contain commands with {@link #BULK_VALUES} entries; they are applied in the same way.
      */
     public static final int UPDATE_ENTRIES = 2_000;
+    /** Maximum number of items that one command takes from a queue, even if it requests more. */
+    public static final int TAKEN_AT_ONCE = 4_000;
+
     /** Maximum number of outcomes that one command acknowledges. */
     public static final int ACKNOWLEDGED_PER_COMMAND = 8_192;
     /** Maximum number of references to objects in all values that one command stores. */

@@ -129,7 +129,7 @@ enum EntryCase {
         bed.fill(consumer, Limits.DELIVERIES_PER_SESSION, i -> Commands.get(queue, 1, true));
         return bed.settle(List.of(close(consumer)));
     }),
-    QUEUE_GET_MANY("take 10,000 items at once", (bed, size) -> {
+    QUEUE_GET_MANY("request 10,000 items, take 4,000", (bed, size) -> {
         long session = bed.openSession();
         long queue = filledQueue(bed, session, size);
         return bed.settle(session, Commands.get(queue, 10_000, false));

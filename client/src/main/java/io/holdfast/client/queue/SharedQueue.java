@@ -135,7 +135,7 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
     /**
      * Takes the first items with one command. Waits for the first item, at most for the given time.
      *
-     * @param max maximum number of items, 1 to 10,000; the result has fewer items if they are large
+     * @param max maximum number of items, 1 to 10,000; the result has at most 4,000 items, and fewer if they are large
      * @return the items; empty if there was none in time
      * @throws InterruptedException if the thread is interrupted before or during the wait; nothing was taken
      * @throws io.holdfast.client.errors.DecodingException if no item can be decoded. If only some can, those are
@@ -147,7 +147,7 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
     CompletableFuture<List<E>> pollAsync(int max, Duration timeout);
 
     /**
-     * Takes the available items and adds them to the target, with one command for up to 10,000 items. This also works
+     * Takes the available items and adds them to the target, with one command for up to 4,000 items. This also works
      * after the queue was shut down.
      *
      * <p>The method stops at the first command whose items cannot all be delivered. Later items stay in the queue. If

@@ -218,6 +218,15 @@ class QueueTest {
         assertThat(taken(10)).isEqualTo(1);
     }
 
+    @Test
+    void get_ofManyItems_endsAtTheLimit_andLeavesTheRest() {
+        script.play("a open Q queue | a created");
+        List<Value> many = Collections.nCopies(Limits.TAKEN_AT_ONCE + 1, TestValues.integer(1));
+        script.call(script.session("a"), QueueDsl.put(script.object("Q"), many, null));
+        assertThat(taken(Limits.BULK_VALUES)).isEqualTo(Limits.TAKEN_AT_ONCE);
+        assertThat(taken(Limits.BULK_VALUES)).isEqualTo(1);
+    }
+
     private int taken(int max) {
         Outcome outcome = script.call(script.session("a"), QueueDsl.get(script.object("Q"), max, 0L));
         return outcome.getDone().getQueue().getItems().getItemsCount();
