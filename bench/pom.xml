@@ -14,6 +14,10 @@
   <name>Holdfast: benchmarks</name>
   <description>Benchmarks of a cluster and of the state machine</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.holdfast</groupId>

@@ -15,6 +15,7 @@
   <description>Real clusters of processes, faults, workloads, histories, checkers, report</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The tests of package bounds use smaller sizes in `mvn verify` than in `mvn -Pnightly verify`. -->
     <bounds.sizes>small</bounds.sizes>
     <bounds.left-out>nightly</bounds.left-out>
@@ -24,6 +25,10 @@
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>

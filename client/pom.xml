@@ -71,12 +71,82 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <!-- Otherwise a second build would relocate the jar of the first one. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>io.holdfast.client</Automatic-Module-Name>
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <!-- The jar has its own copies of gRPC, Protocol Buffers and Guava, so it works beside any version of them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <excludes>
+                  <exclude>org.slf4j:*</exclude>
+                  <exclude>org.jspecify:*</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <includes>
+                    <include>io/**</include>
+                    <include>com/google/**</include>
+                    <include>META-INF/services/io.grpc.*</include>
+                    <include>META-INF/native/*epoll*</include>
+                    <include>META-INF/licenses/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- The client uses none of these messages. -->
+                  <artifact>com.google.api.grpc:proto-google-common-protos</artifact>
+                  <excludes>
+                    <exclude>**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>io.holdfast.protocol</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.protocol</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.grpc</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.io.grpc</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.perfmark</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.io.perfmark</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.com.google</shadedPattern>
+                </relocation>
+                <!-- Netty derives the name of its native library from the name of its package. -->
+                <relocation>
+                  <pattern>META-INF/native/libio_grpc</pattern>
+                  <shadedPattern>META-INF/native/libio_holdfast_client_shaded_io_grpc</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- Users put the client on their class path: no engine, no store, no node. -->
       <plugin>

@@ -13,9 +13,10 @@ cluster: holdfast
 #   raft    address for the other nodes
 #   http    address of /health/live, /health/ready and /metrics
 #   data    folder for the log, the state and the snapshots; a relative path starts at the folder of this file
-#   advertised  optional: addresses of a proxy or of translated ports, at which others reach this node. `client` is for
-#           clients; the cluster stores it when the node becomes a member. `to` is for single nodes. For example:
-#           {client: db1.example.org:4501, to: {n2: {client: 10.0.2.1:4501, raft: 10.0.2.1:4601}}}
+#   routes  optional: the addresses at which single other nodes reach this one, for example
+#           {n2: {client: 10.0.2.1:4501, raft: 10.0.2.1:4601}}
+# If others reach a port at another address, write {listen: 0.0.0.0:4501, advertise: n1.example.org:14501}.
+# This list forms a new cluster. Afterwards, only `holdfast member` changes the members and their addresses.
 # A node that lost its data folder does not rejoin by itself. Start it, and run `holdfast member replace n1`.
 nodes:
   n1: {client: 127.0.0.1:4501, raft: 127.0.0.1:4601, http: 127.0.0.1:4701, data: ../data/n1}
@@ -96,3 +97,18 @@ disk:
   #low: 512MiB
   # Below this, the node stops before the disk is full.
   #critical: 128MiB
+
+# Highest cluster version that the nodes agree to. Keep it at the present version during an upgrade, so that you can
+# return to the old release.
+#max-version: 2
+
+# Metrics for single queues. By default there are none. For example, `queues: jobs/` adds them for the queues among the
+# first 1,000 objects whose names begin with jobs/.
+metrics:
+
+# Log of a node. SIGHUP reloads these keys.
+logging:
+  # Format of each line: text or json.
+  #format: text
+  # Levels by package or class, for example {io.holdfast: debug, org.apache.ratis: info}.
+  #levels: {}

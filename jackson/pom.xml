@@ -39,10 +39,12 @@
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-protocol</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -18,14 +18,6 @@
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-server</artifactId>
-      <exclusions>
-        <!-- The project of a test chooses its logging; Logback without its configuration prints all
-             that Ratis and gRPC have to say at DEBUG. -->
-        <exclusion>
-          <groupId>ch.qos.logback</groupId>
-          <artifactId>logback-classic</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>

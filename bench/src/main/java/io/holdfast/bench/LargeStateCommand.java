@@ -9,7 +9,7 @@ import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.SnapshotTaken;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
-import io.holdfast.server.cli.MemberView;
+import io.holdfast.server.remote.MemberView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

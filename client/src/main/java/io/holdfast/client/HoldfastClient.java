@@ -82,7 +82,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
             @Nullable Executor callbackExecutor,
             DynamicCodec standard,
             List<ConnectionListener> listeners) {
-        this.channels = new NettyChannels("holdfast-io-" + options.clientName());
+        this.channels = new NettyChannels("holdfast-io-" + options.clientName(), options.observers());
         this.callbacks = new Callbacks(
                 options.clientName(), callbackExecutor, Thread.currentThread().getContextClassLoader());
         this.notifier = new SessionStateNotifier(callbacks);

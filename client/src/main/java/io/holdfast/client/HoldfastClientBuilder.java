@@ -6,6 +6,8 @@ import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.transport.NodeAddress;
+import io.holdfast.client.internal.transport.Observers;
+import io.holdfast.client.observe.CallObserver;
 import io.holdfast.protocol.Limits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -45,6 +47,7 @@ public final class HoldfastClientBuilder {
     private DynamicCodec codec = DynamicCodec.plain();
     private LongSupplier nanoTime = System::nanoTime;
     private final List<ConnectionListener> listeners = new ArrayList<>();
+    private final List<CallObserver> observers = new ArrayList<>();
 
     HoldfastClientBuilder(Supplier<String> localHostName) {
         this.localHostName = localHostName;
@@ -178,6 +181,17 @@ public final class HoldfastClientBuilder {
         return this;
     }
 
+    /**
+     * Adds an observer of all calls, for metrics or traces. By default there is none.
+     *
+     * @param observer not null
+     * @return this builder
+     */
+    public HoldfastClientBuilder addObserver(CallObserver observer) {
+        observers.add(Objects.requireNonNull(observer, "observer"));
+        return this;
+    }
+
     /** Sets the monotonic clock for leases, in nanoseconds. Default: {@link System#nanoTime()}. */
     HoldfastClientBuilder clock(LongSupplier nanos) {
         this.nanoTime = nanos;
@@ -197,8 +211,15 @@ public final class HoldfastClientBuilder {
             throw noAddress();
         }
         String host = hostName == null ? localHostName.get() : hostName;
-        SessionOptions options =
-                new SessionOptions(addresses, clientName, host, ttl, connectTimeout, maxQueuedCalls, nanoTime);
+        SessionOptions options = new SessionOptions(
+                addresses,
+                clientName,
+                host,
+                ttl,
+                connectTimeout,
+                maxQueuedCalls,
+                nanoTime,
+                new Observers(List.copyOf(observers)));
         return HoldfastClient.start(options, callbackExecutor, codec, listeners);
     }
 

@@ -38,7 +38,7 @@ class ArchitectureTest {
 
     /** The packages from bottom to top. A package may use only packages of lower layers. */
     private static final List<Set<String>> LAYERS = List.of(
-            Set.of(".inspect", ".codec"),
+            Set.of(".inspect", ".codec", ".observe"),
             Set.of(".object", ".errors"),
             Set.of(KINDS),
             Set.of(".internal.codec", ".internal.concurrent"),

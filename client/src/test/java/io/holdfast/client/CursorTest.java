@@ -17,6 +17,7 @@ import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.session.SessionStateNotifier;
 import io.holdfast.client.internal.transport.NettyChannels;
+import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class CursorTest {
     private final FakeCluster cluster = new FakeCluster(2);
     private final ExecutorService executor = Executors.newSingleThreadExecutor(task -> new Thread(task, "callbacks"));
     private final Callbacks callbacks = new Callbacks("test", executor, null);
-    private final NettyChannels channels = new NettyChannels("cursor-test");
+    private final NettyChannels channels = new NettyChannels("cursor-test", Observers.NONE);
     private final SessionKeeper keeper = new SessionKeeper(
             new SessionOptions(
                     List.of(cluster.addresses().split(",")),
@@ -47,7 +48,8 @@ class CursorTest {
                     Duration.ofSeconds(10),
                     Duration.ofSeconds(10),
                     100,
-                    System::nanoTime),
+                    System::nanoTime,
+                    Observers.NONE),
             channels,
             new SessionStateNotifier(callbacks));
     private final CommandExecutor commands = new CommandExecutor(keeper, callbacks, new StaleReads(channels, keeper));

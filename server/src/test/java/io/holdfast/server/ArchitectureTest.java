@@ -27,14 +27,14 @@ class ArchitectureTest {
             ROOT + ".config",
             ROOT + ".metrics",
             ROOT + ".raft",
+            ROOT + ".backup",
             ROOT + ".discovery",
             ROOT + ".gateway",
             ROOT + ".housekeeping",
             ROOT + ".admin",
             ROOT + ".health",
             ROOT + ".node",
-            ROOT + ".cli",
-            ROOT);
+            ROOT + ".remote");
 
     /** The production classes of this module. */
     private static final JavaClasses CLASSES = new ClassFileImporter()

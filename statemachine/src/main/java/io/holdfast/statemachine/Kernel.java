@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.statemachine.core.ApplyListener;
@@ -55,6 +56,11 @@ public final class Kernel implements AutoCloseable {
     /** Returns the last revision. */
     public long revision() {
         return applier.meta().getRevision();
+    }
+
+    /** Returns the cluster version. */
+    public int version() {
+        return ClusterVersions.of(applier.meta().getVersion());
     }
 
     /** Returns the number of open sessions. */

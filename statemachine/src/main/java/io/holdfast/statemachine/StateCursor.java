@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.SessionSummary;
 import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.SnapshotView;
 import io.holdfast.statemachine.store.StoreReader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +29,7 @@ public final class StateCursor implements AutoCloseable {
     private final Consumer<StateCursor> onClose;
     private final ReadContext context;
     private final long appliedIndex;
+    private final int version;
     private boolean closed;
 
     StateCursor(StoreReader reader, QueryHandler queries, Consumer<StateCursor> onClose) {
@@ -33,10 +40,11 @@ public final class StateCursor implements AutoCloseable {
         MetaRow meta = EntryApplier.meta(view);
         this.context = new ReadContext(view, meta.getLogTime(), meta.getRevision());
         this.appliedIndex = meta.getAppliedIndex();
+        this.version = ClusterVersions.of(meta.getVersion());
     }
 
     /** Returns the index of the last entry that was applied to the state. */
-    long appliedIndex() {
+    public long appliedIndex() {
         return appliedIndex;
     }
 
@@ -48,6 +56,47 @@ public final class StateCursor implements AutoCloseable {
     /** Answers a query from the state; refuses it with CURSOR_LOST if the cursor is closed. */
     public synchronized Answer answer(Query query) {
         return closed ? QueryRefusals.cursorLost().build() : queries.answer(context, query);
+    }
+
+    /** Returns the cluster version of the state. */
+    public int version() {
+        return version;
+    }
+
+    /**
+     * Returns up to {@code limit} sessions with greater ids than {@code after}, in the order of their ids.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized List<SessionSummary> sessions(long after, int limit) {
+        requireOpen();
+        return SessionSummaries.page(context, after, limit);
+    }
+
+    /**
+     * Returns the encoded rows of all tables that follow a key, about 1 MiB of them. An empty key selects the first
+     * page. An empty page is the last one.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized List<StoreReader.Found> rowsAfter(byte[] key) {
+        requireOpen();
+        List<StoreReader.Found> page = new ArrayList<>();
+        try (StoreReader.RowIterator rows = reader.scan(Arrays.copyOf(key, key.length + 1), new byte[] {(byte) 0xff})) {
+            long bytes = 0;
+            while (bytes < Limits.PAGE_BYTES && rows.next()) {
+                StoreReader.Found row = new StoreReader.Found(rows.key(), rows.value());
+                page.add(row);
+                bytes += row.key().length + row.value().length;
+            }
+        }
+        return page;
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("the node has stopped or installed a snapshot meanwhile; try again");
+        }
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
         this.folder = folder;
         this.config = config;
         this.nodes = config.members().stream()
-                .map(member -> new TestNode(TestConfig.of(config, member)))
+                .map(member -> new TestNode(config.forNode(member.name())))
                 .toList();
         this.hashes = new StateComparison(config);
     }

@@ -3,9 +3,9 @@ package io.holdfast.testing;
 
 import io.holdfast.protocol.v1.StateHash;
 import io.holdfast.protocol.v1.StateHashTicket;
-import io.holdfast.server.cli.ClusterConnection;
-import io.holdfast.server.cli.CommandFailedException;
 import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.remote.ClusterConnection;
+import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.testing;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.LoggingConfig;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates the configuration of a test cluster. It is that of a real cluster, as in {@code conf/holdfast.yaml}, so that
@@ -50,19 +53,9 @@ final class TestConfig {
                 new NodeConfig.Raft(Duration.ofMillis(500), Duration.ofSeconds(1), 4, MEBI),
                 new NodeConfig.Snapshots(64L * MEBI, 50_000, Duration.ofMinutes(10)),
                 new NodeConfig.Disk(64L * MEBI, 16L * MEBI),
+                ClusterVersions.LATEST,
+                Optional.empty(),
+                LoggingConfig.DEFAULT,
                 List.of());
-    }
-
-    static NodeConfig of(ClusterConfig cluster, MemberConfig self) {
-        return new NodeConfig(
-                cluster.cluster(),
-                self,
-                cluster.members(),
-                cluster.insecure(),
-                cluster.sessions(),
-                cluster.limits(),
-                cluster.raft(),
-                cluster.snapshots(),
-                cluster.disk());
     }
 }

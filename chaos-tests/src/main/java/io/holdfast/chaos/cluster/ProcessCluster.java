@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.cluster;
 
+import io.holdfast.protocol.v1.AddMemberRequest;
+import io.holdfast.protocol.v1.MemberChanged;
 import io.holdfast.protocol.v1.MemberReplaced;
 import io.holdfast.protocol.v1.NodeStatus;
+import io.holdfast.protocol.v1.RemoveMemberRequest;
 import io.holdfast.protocol.v1.ReplaceMemberRequest;
 import io.holdfast.protocol.v1.StateHash;
 import io.holdfast.protocol.v1.StatusRequest;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
-import io.holdfast.server.cli.ClusterConnection;
-import io.holdfast.server.cli.CommandFailedException;
-import io.holdfast.server.cli.MemberView;
+import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.ClusterConfig;
-import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.remote.ClusterConnection;
+import io.holdfast.server.remote.CommandFailedException;
+import io.holdfast.server.remote.MemberView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +67,7 @@ public final class ProcessCluster implements AutoCloseable {
     private ProcessCluster(Path folder, ClusterConfig config, ClusterPlan plan) {
         this.folder = folder;
         this.config = config;
-        this.admin = ClusterConnection.to(config);
+        this.admin = ClusterConnection.to(config, MemberConfig::client);
         Iterator<NodeHost> hosts = plan.hosts().iterator();
         for (MemberConfig member : config.members()) {
             nodes.put(member.name(), new ServerProcess(config.file(), plan, member, hosts.next()));
@@ -78,13 +81,12 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Starts the nodes {@code n1}, {@code n2} …, and waits until the cluster serves. */
     public static ProcessCluster start(ClusterPlan plan) {
-        return start(plan, (config, member) -> "{}");
+        return start(plan, (config, member) -> member.advertised());
     }
 
-    /**
-     * Starts nodes that advertise other addresses. The function returns the YAML of a node's key {@code advertised}.
-     */
-    public static ProcessCluster start(ClusterPlan plan, BiFunction<ClusterConfig, MemberConfig, String> advertised) {
+    /** Starts nodes that advertise the addresses which the function returns. */
+    public static ProcessCluster start(
+            ClusterPlan plan, BiFunction<ClusterConfig, MemberConfig, AdvertisedAddresses> advertised) {
         ProcessCluster cluster = prepare(plan, advertised);
         try {
             cluster.nodes.values().forEach(ServerProcess::start);
@@ -97,30 +99,27 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
+    /** Writes the configuration of a cluster, but starts no node. */
+    public static ProcessCluster prepare(ClusterPlan plan) {
+        return prepare(plan, (config, member) -> member.advertised());
+    }
+
     private static ProcessCluster prepare(
-            ClusterPlan plan, BiFunction<ClusterConfig, MemberConfig, String> advertised) {
+            ClusterPlan plan, BiFunction<ClusterConfig, MemberConfig, AdvertisedAddresses> advertised) {
         try {
             Path folder = Files.createTempDirectory("holdfast-cluster-");
-            StringBuilder yaml = new StringBuilder("cluster: chaos\nnodes:\n");
-            int number = 1;
-            for (NodeHost host : plan.hosts()) {
-                yaml.append("  n%d: {client: %s:%d, raft: %s:%d, http: 127.0.0.1:%d, data: n%1$d}\n"
-                        .formatted(
-                                number++,
-                                host.clients(),
-                                ClusterPorts.next(),
-                                host.nodes(),
-                                ClusterPorts.next(),
-                                ClusterPorts.next()));
-            }
-            Path file = Files.writeString(folder.resolve("holdfast.yaml"), yaml.append(plan.settings()));
-            ClusterConfig direct = ConfigReader.read(file);
-            for (MemberConfig member : direct.members()) {
-                yaml.insert(
-                        yaml.indexOf("data: " + member.name()),
-                        "advertised: " + advertised.apply(direct, member) + ", ");
-            }
-            return new ProcessCluster(folder, ConfigReader.read(Files.writeString(file, yaml)), plan);
+            Path file = folder.resolve("holdfast.yaml");
+            ClusterConfig direct = ConfigFile.write(file, ConfigFile.members(plan.hosts(), folder), plan.settings());
+            List<MemberConfig> members = direct.members().stream()
+                    .map(each -> new MemberConfig(
+                            each.name(),
+                            each.client(),
+                            each.raft(),
+                            each.http(),
+                            each.data(),
+                            advertised.apply(direct, each)))
+                    .toList();
+            return new ProcessCluster(folder, ConfigFile.write(file, members, plan.settings()), plan);
         } catch (IOException e) {
             throw new ClusterFaultException("cannot prepare a cluster's folder: " + e.getMessage(), e);
         }
@@ -135,7 +134,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Returns the addresses for {@code HoldfastClient.connect}. */
     public String addresses() {
         return config.members().stream()
-                .map(member -> member.advertisedClient().toString())
+                .map(member -> member.advertised().client().toString())
                 .collect(Collectors.joining(","));
     }
 
@@ -192,9 +191,8 @@ public final class ProcessCluster implements AutoCloseable {
     /** Returns the condition of every node on one line, for messages. */
     public String condition() {
         return admin.views().stream()
-                .map(view ->
-                        view.member().name() + " " + node(view.member().name()).condition() + " ("
-                                + (view.ready() ? "ready" : view.notReady()) + ")")
+                .map(view -> view.name() + " " + node(view.name()).condition() + " ("
+                        + (view.ready() ? "ready" : view.notReady()) + ")")
                 .collect(Collectors.joining(", "));
     }
 
@@ -260,6 +258,23 @@ public final class ProcessCluster implements AutoCloseable {
         return admin.leader(LEADER_PATIENCE).call(LONG_PATIENCE, stub -> stub.replaceMember(request));
     }
 
+    /** Removes a member that does not lead. */
+    public MemberChanged removeMember(String node) {
+        RemoveMemberRequest request =
+                RemoveMemberRequest.newBuilder().setNode(node).build();
+        return admin.leader(LEADER_PATIENCE).call(LONG_PATIENCE, stub -> stub.removeMember(request));
+    }
+
+    /** Adds a node that was started with an empty data folder. Waits until it responds. */
+    public MemberChanged addMember(String node) {
+        Await.until(LONG_PATIENCE, () -> view(node).status().isPresent(), node + " has not started");
+        AddMemberRequest request = AddMemberRequest.newBuilder()
+                .setNode(node)
+                .setAddress(config.requireMember(node).advertised().client().toString())
+                .build();
+        return admin.leader(LEADER_PATIENCE).call(LONG_PATIENCE, stub -> stub.addMember(request));
+    }
+
     /** Takes a snapshot on the node, and returns its log index. */
     public long snapshot(String node) {
         return admin.member(node)
@@ -292,8 +307,8 @@ public final class ProcessCluster implements AutoCloseable {
 
     private String notReady(List<String> names) {
         return admin.views().stream()
-                .filter(view -> names.contains(view.member().name()) && !view.ready())
-                .map(view -> view.member().name() + ": " + view.notReady())
+                .filter(view -> names.contains(view.name()) && !view.ready())
+                .map(view -> view.name() + ": " + view.notReady())
                 .collect(Collectors.joining("; "));
     }
 
@@ -316,7 +331,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Returns the status that the node reports, or the reason why it does not answer. */
     public MemberView view(String node) {
         return admin.views().stream()
-                .filter(view -> view.member().name().equals(node))
+                .filter(view -> view.name().equals(node))
                 .findFirst()
                 .orElseThrow(() -> new ClusterFaultException("no such node: " + node));
     }

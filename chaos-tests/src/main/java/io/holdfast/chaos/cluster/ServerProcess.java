@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.cluster;
 
-import io.holdfast.server.cli.NodeLaunch;
+import io.holdfast.cli.node.NodeLaunch;
 import io.holdfast.server.config.MemberConfig;
 import java.io.IOException;
 import java.nio.file.Files;

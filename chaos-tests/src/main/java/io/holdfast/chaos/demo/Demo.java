@@ -6,7 +6,7 @@ import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.HoldfastException;
-import io.holdfast.server.cli.CommandFailedException;
+import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

@@ -14,7 +14,7 @@ import io.holdfast.protocol.v1.MemberReplaced;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.StateHash;
-import io.holdfast.server.cli.MemberView;
+import io.holdfast.server.remote.MemberView;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

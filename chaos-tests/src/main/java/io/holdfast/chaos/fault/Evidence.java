@@ -3,7 +3,7 @@ package io.holdfast.chaos.fault;
 
 import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.chaos.testbed.Testbed;
-import io.holdfast.server.cli.MemberView;
+import io.holdfast.server.remote.MemberView;
 import java.util.List;
 import java.util.function.Consumer;
 

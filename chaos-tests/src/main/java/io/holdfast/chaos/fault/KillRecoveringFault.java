@@ -3,7 +3,7 @@ package io.holdfast.chaos.fault;
 
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.testbed.Testbed;
-import io.holdfast.server.cli.MemberView;
+import io.holdfast.server.remote.MemberView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ package io.holdfast.chaos.fault;
 import io.holdfast.chaos.checker.LivenessChecker;
 import io.holdfast.chaos.testbed.Testbed;
 import io.holdfast.protocol.v1.TransferLeadershipRequest;
-import io.holdfast.server.cli.CommandFailedException;
+import io.holdfast.server.remote.CommandFailedException;
 import java.util.List;
 
 /** Planned changes of the leader under load. */

@@ -9,7 +9,7 @@ import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.Manner;
 import io.holdfast.protocol.v1.CollectGarbageRequest;
 import io.holdfast.protocol.v1.NodeStatus;
-import io.holdfast.server.cli.CommandFailedException;
+import io.holdfast.server.remote.CommandFailedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.holdfast.chaos.heap;
 
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.StatusRequest;
-import io.holdfast.server.cli.ClusterConnection;
-import io.holdfast.server.cli.CommandFailedException;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.remote.ClusterConnection;
+import io.holdfast.server.remote.CommandFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,6 +2,7 @@
 package io.holdfast.chaos.network;
 
 import io.holdfast.chaos.cluster.ClusterPorts;
+import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
@@ -33,15 +34,16 @@ public final class ProxyNetwork implements AutoCloseable {
         this.host = host;
     }
 
-    /** Starts the proxies that lead to a node, and returns the value of its key {@code advertised}. */
-    public String advertise(ClusterConfig config, MemberConfig node) {
-        String toNodes = config.members().stream()
+    /** Starts the proxies that lead to a node, and returns their addresses. */
+    public AdvertisedAddresses advertise(ClusterConfig config, MemberConfig node) {
+        Map<String, AdvertisedAddresses.Route> fromNodes = config.members().stream()
                 .map(MemberConfig::name)
                 .filter(other -> !other.equals(node.name()))
-                .map(other -> other + ": {client: " + open(other, node.name(), node.client()) + ", raft: "
-                        + open(other, node.name(), node.raft()) + "}")
-                .collect(Collectors.joining(", "));
-        return "{client: " + open(CLIENTS, node.name(), node.client()) + ", to: {" + toNodes + "}}";
+                .collect(Collectors.toMap(
+                        other -> other,
+                        other -> new AdvertisedAddresses.Route(
+                                open(other, node.name(), node.client()), open(other, node.name(), node.raft()))));
+        return new AdvertisedAddresses(open(CLIENTS, node.name(), node.client()), node.raft(), node.http(), fromNodes);
     }
 
     /** Starts a proxy, and returns its address. */

@@ -27,7 +27,7 @@ import io.holdfast.chaos.testbed.Testbed;
 import io.holdfast.chaos.workload.WorkloadProgram;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.ClusterUnavailableException;
-import io.holdfast.server.cli.CommandFailedException;
+import io.holdfast.server.remote.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

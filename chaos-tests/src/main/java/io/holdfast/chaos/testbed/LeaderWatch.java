@@ -5,7 +5,7 @@ import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.protocol.v1.NodeStatus;
-import io.holdfast.server.cli.CommandFailedException;
+import io.holdfast.server.remote.CommandFailedException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;

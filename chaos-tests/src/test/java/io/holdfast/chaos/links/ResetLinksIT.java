@@ -67,6 +67,9 @@ class ResetLinksIT {
             assertThat(writer.failures()).isEmpty();
             long longest = longestGapMillis(
                     writer.events().subList(before, writer.events().size()));
+            System.out.printf(
+                    "longest gap %d ms, new terms: %d%n",
+                    longest, cluster.status(cluster.leader()).getTerm() - term);
             cluster.keepFolder(false);
             return longest;
         }

@@ -3,18 +3,27 @@ package io.holdfast.server.admin;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.protocol.v1.AddMemberRequest;
 import io.holdfast.protocol.v1.AdminGrpc;
+import io.holdfast.protocol.v1.BackupChunk;
+import io.holdfast.protocol.v1.BackupRequest;
 import io.holdfast.protocol.v1.CollectGarbageRequest;
+import io.holdfast.protocol.v1.EndSessionRequest;
+import io.holdfast.protocol.v1.EndSessionResponse;
 import io.holdfast.protocol.v1.GarbageCollected;
 import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.LeadershipTransferred;
+import io.holdfast.protocol.v1.ListSessionsRequest;
+import io.holdfast.protocol.v1.MemberChanged;
 import io.holdfast.protocol.v1.MemberReplaced;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.protocol.v1.PreVoteResponse;
+import io.holdfast.protocol.v1.RemoveMemberRequest;
 import io.holdfast.protocol.v1.ReplaceMemberRequest;
+import io.holdfast.protocol.v1.SessionPage;
 import io.holdfast.protocol.v1.SnapshotTaken;
 import io.holdfast.protocol.v1.StaleReadAnswer;
 import io.holdfast.protocol.v1.StaleReadRequest;
@@ -24,6 +33,7 @@ import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.protocol.v1.StatusRequest;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
 import io.holdfast.protocol.v1.TransferLeadershipRequest;
+import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.gateway.Gateway;
@@ -52,6 +62,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     private static final int CALL_THREADS = 16;
 
     private static final int STATUS_THREADS = 2;
+    private static final int BACKUPS = 2;
 
     private final NodeConfig config;
     private final NodeInfo node;
@@ -66,12 +77,14 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     private final LimitedCalls statusCalls;
 
     private final LimitedCalls staleReads;
+    private final LimitedCalls backups;
 
     public AdminService(
             NodeConfig config,
             NodeInfo node,
             Gateway gateway,
             PeerDiscovery peers,
+            MemberChanges changes,
             DiskGuard disk,
             MemberDisks memberDisks,
             Supplier<@Nullable RaftNode> raft,
@@ -82,12 +95,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         this.peers = peers;
         this.raft = raft;
         this.status = new StatusReport(config, node, gateway, disk, memberDisks, raft);
-        this.changes = new MemberChanges(config, peers);
+        this.changes = changes;
         String name = config.self().name();
         this.calls =
                 new LimitedCalls("admin-" + name, CALL_THREADS, "administration calls", "admin-calls", CALLS, metrics);
         this.statusCalls =
                 new LimitedCalls("status-" + name, STATUS_THREADS, "status calls", "status-calls", CALLS, metrics);
+        this.backups = new LimitedCalls("backups-" + name, BACKUPS, "backups", "backups", BACKUPS, metrics);
         this.staleReads = new LimitedCalls(
                 "stale-reads-" + name,
                 Runtime.getRuntime().availableProcessors(),
@@ -228,6 +242,37 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void replaceMember(ReplaceMemberRequest request, StreamObserver<MemberReplaced> caller) {
-        calls.run(caller, () -> changes.replace(leader(), request.getNode()));
+        calls.run(
+                caller,
+                () -> changes.exclusively(() -> changes.replace(leader(), request.getNode(), request.getAddress())));
+    }
+
+    @Override
+    public void addMember(AddMemberRequest request, StreamObserver<MemberChanged> caller) {
+        calls.run(
+                caller,
+                () -> changes.exclusively(
+                        () -> changes.add(leader(), request.getNode(), Endpoint.parse(request.getAddress()))));
+    }
+
+    @Override
+    public void removeMember(RemoveMemberRequest request, StreamObserver<MemberChanged> caller) {
+        calls.run(caller, () -> changes.exclusively(() -> changes.remove(leader(), request.getNode())));
+    }
+
+    @Override
+    public void backup(BackupRequest request, StreamObserver<BackupChunk> caller) {
+        BackupStream stream = new BackupStream(caller);
+        backups.run(caller, () -> stream.send(raft(), node.identity(), request.getMinIndex()));
+    }
+
+    @Override
+    public void listSessions(ListSessionsRequest request, StreamObserver<SessionPage> caller) {
+        staleReads.run(caller, () -> new SessionAdministration(raft(), gateway).list(request.getAfter()));
+    }
+
+    @Override
+    public void endSession(EndSessionRequest request, StreamObserver<EndSessionResponse> caller) {
+        calls.run(caller, () -> new SessionAdministration(leader(), gateway).end(request.getSession()));
     }
 }

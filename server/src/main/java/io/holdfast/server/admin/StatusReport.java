@@ -54,7 +54,8 @@ final class StatusReport {
                 .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
                 .setHeapMaxBytes(runtime.maxMemory())
                 .setProcessId(ProcessHandle.current().pid())
-                .setVersion(version())
+                .setVersion(Release.version())
+                .setMaxVersion(config.maxVersion())
                 .addAllLowDisks(memberDisks.lowNodes())
                 .setNotReady(node.notReady());
         leader(status, serving);
@@ -68,7 +69,7 @@ final class StatusReport {
     private void leader(NodeStatus.Builder status, boolean serving) {
         if (serving) {
             status.setLeader(config.self().name())
-                    .setLeaderAddress(config.self().advertisedClient().toString());
+                    .setLeaderAddress(config.self().advertised().client().toString());
         } else {
             NotLeader hint = node.hint();
             status.setLeader(hint.getLeader()).setLeaderAddress(hint.getLeaderAddress());
@@ -80,17 +81,15 @@ final class StatusReport {
                 .setAppliedIndex(raft.info().getLastAppliedIndex())
                 .setCommittedIndex(raft.committedIndex())
                 .setSnapshotIndex(raft.snapshotIndex())
+                .addAllMembership(raft.progress().members())
+                .setLogEnd(raft.logEnd())
                 .setLogBytes(raft.logBytes());
         Kernel kernel = raft.kernel();
         if (kernel != null) {
             status.setRevision(kernel.revision())
                     .setLogTimeNanos(kernel.logTime())
+                    .setClusterVersion(kernel.version())
                     .setSessions(kernel.sessionCount());
         }
-    }
-
-    private static String version() {
-        String version = StatusReport.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 }

@@ -22,6 +22,9 @@ public record ClusterConfig(
         NodeConfig.Raft raft,
         NodeConfig.Snapshots snapshots,
         NodeConfig.Disk disk,
+        int maxVersion,
+        Optional<String> meteredQueues,
+        LoggingConfig logging,
         List<String> warnings) {
     public ClusterConfig {
         members = List.copyOf(members);
@@ -48,7 +51,18 @@ public record ClusterConfig(
      * Returns the configuration of the node with that name. Does not check whether the node may listen on its
      * addresses.
      */
-    NodeConfig forNode(String name) {
-        return new NodeConfig(cluster, requireMember(name), members, insecure, sessions, limits, raft, snapshots, disk);
+    public NodeConfig forNode(String name) {
+        return new NodeConfig(
+                cluster,
+                requireMember(name),
+                members,
+                insecure,
+                sessions,
+                limits,
+                raft,
+                snapshots,
+                disk,
+                maxVersion,
+                meteredQueues);
     }
 }

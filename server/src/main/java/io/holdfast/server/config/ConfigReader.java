@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +22,18 @@ import org.slf4j.LoggerFactory;
 public final class ConfigReader {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigReader.class);
 
-    private static final List<String> KEYS =
-            List.of("cluster", "nodes", "insecure", "sessions", "limits", "raft", "snapshots", "disk");
+    private static final List<String> KEYS = List.of(
+            "cluster",
+            "nodes",
+            "insecure",
+            "sessions",
+            "limits",
+            "raft",
+            "snapshots",
+            "disk",
+            "max-version",
+            "metrics",
+            "logging");
     private static final List<String> SESSIONS = List.of("ttl", "min-ttl", "max-ttl", "grace");
     private static final List<String> LIMITS = List.of(
             "value-bytes",
@@ -73,6 +85,7 @@ public final class ConfigReader {
             throw root.error("cluster", "'" + cluster + "' is not a valid name; " + MemberReader.NAME_RULE);
         }
         List<MemberConfig> members = MemberReader.read(root.mapping("nodes"));
+        Section metrics = root.section("metrics", List.of("queues"));
         return new ClusterConfig(
                 file,
                 cluster,
@@ -83,6 +96,9 @@ public final class ConfigReader {
                 raft(root.section("raft", RAFT)),
                 snapshots(root.section("snapshots", SNAPSHOTS)),
                 disk(root.section("disk", DISK)),
+                root.count("max-version", ClusterVersions.LATEST, ClusterVersions.FIRST, ClusterVersions.LATEST),
+                metrics.has("queues") ? Optional.of(metrics.text("queues")) : Optional.empty(),
+                LoggingConfig.read(root),
                 warnings(file, members.size()));
     }
 

@@ -36,10 +36,6 @@ public record Endpoint(String host, int port) {
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("the port of '" + text + "' is out of range; use 1 to 65535");
         }
-        if (host.equals("0.0.0.0") || host.equals("::")) {
-            throw new IllegalArgumentException("'" + text + "' is not an address that others can connect to; write the"
-                    + " address that clients and the other nodes use for this node");
-        }
         return new Endpoint(host, port);
     }
 
@@ -50,6 +46,11 @@ public record Endpoint(String host, int port) {
      */
     public boolean isLoopback() throws UnknownHostException {
         return Arrays.stream(InetAddress.getAllByName(host)).allMatch(InetAddress::isLoopbackAddress);
+    }
+
+    /** Returns whether the host stands for all addresses of a machine. Others cannot connect to such an address. */
+    public boolean isWildcard() {
+        return host.matches("[0.:]+");
     }
 
     @Override

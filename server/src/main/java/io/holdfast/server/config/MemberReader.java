@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reads the list of nodes. Two nodes must not have the same address, and two nodes on one host must not have the same
  * data folder.
  */
 final class MemberReader {
-    static final List<String> KEYS = List.of("client", "raft", "http", "data", "advertised");
+    static final List<String> KEYS = List.of("client", "raft", "http", "data", "routes");
     static final List<String> ENDPOINTS = List.of("client", "raft", "http");
 
+    private static final List<String> ADDRESSES = List.of("listen", "advertise");
     static final String NAME = "[A-Za-z0-9_-]{1,64}";
     static final String NAME_RULE = "use 1 to 64 letters, digits, '-' and '_'";
 
@@ -48,34 +49,56 @@ final class MemberReader {
         }
         Section section = Section.of(Section.mappingOf(value), KEYS);
         for (String key : ENDPOINTS) {
-            Endpoint endpoint = section.endpoint(key);
+            Endpoint endpoint = advertised(section, key);
             claim(section, key, normal(endpoint), name, endpoint.toString());
         }
         Path data = data(value.location().file(), section);
         // Nodes on different machines may use the same path.
-        String host = normal(section.endpoint("client")).replaceFirst(":\\d+$", "");
-        claim(section, "data", host + " " + data, name, data.toString());
+        List<String> hosts = ENDPOINTS.stream()
+                .map(key -> normal(advertised(section, key)).replaceFirst(":\\d+$", ""))
+                .toList();
+        claim(section, "data", hosts + " " + data, name, data.toString());
+        AdvertisedAddresses advertised = new AdvertisedAddresses(
+                advertised(section, "client"),
+                advertised(section, "raft"),
+                advertised(section, "http"),
+                routes(name, section));
         members.add(new MemberConfig(
                 name,
-                section.endpoint("client"),
-                section.endpoint("raft"),
-                section.endpoint("http"),
+                listening(section, "client"),
+                listening(section, "raft"),
+                listening(section, "http"),
                 data,
-                advertised(name, section)));
+                advertised));
     }
 
-    private AdvertisedAddresses advertised(String name, Section node) {
-        Section advertised = node.section("advertised", List.of("client", "to"));
+    private static Endpoint listening(Section node, String port) {
+        return node.isGroup(port) ? node.section(port, ADDRESSES).endpoint("listen") : node.endpoint(port);
+    }
+
+    private static Endpoint advertised(Section node, String port) {
+        return node.isGroup(port) ? reachable(node.section(port, ADDRESSES), "advertise") : reachable(node, port);
+    }
+
+    private static Endpoint reachable(Section section, String key) {
+        Endpoint address = section.endpoint(key);
+        if (address.isWildcard()) {
+            throw section.error(
+                    key,
+                    "'" + address + "' is not an address that others can connect to; write {listen: '" + address
+                            + "', advertise: HOST:PORT}");
+        }
+        return address;
+    }
+
+    private Map<String, AdvertisedAddresses.Route> routes(String name, Section node) {
         List<String> others =
                 names.stream().filter(other -> !other.equals(name)).toList();
-        Section to = advertised.section("to", others);
-        Map<String, AdvertisedAddresses.Route> routes = new HashMap<>();
-        others.stream().filter(to::has).forEach(other -> {
-            Section route = to.section(other, List.of("client", "raft"));
-            routes.put(other, new AdvertisedAddresses.Route(route.endpoint("client"), route.endpoint("raft")));
-        });
-        return new AdvertisedAddresses(
-                advertised.has("client") ? Optional.of(advertised.endpoint("client")) : Optional.empty(), routes);
+        Section all = node.section("routes", others);
+        return others.stream().filter(all::has).collect(Collectors.toMap(other -> other, other -> {
+            Section route = all.section(other, List.of("client", "raft"));
+            return new AdvertisedAddresses.Route(reachable(route, "client"), reachable(route, "raft"));
+        }));
     }
 
     private void claim(Section section, String key, String what, String name, String shown) {

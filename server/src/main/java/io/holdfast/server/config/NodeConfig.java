@@ -3,6 +3,7 @@ package io.holdfast.server.config;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Configuration of one node.
@@ -11,6 +12,8 @@ import java.util.List;
  * @param self this node
  * @param members all nodes of the cluster, including this one, by name
  * @param insecure whether addresses beyond loopback are allowed without TLS
+ * @param maxVersion the highest cluster version that this node agrees to
+ * @param meteredQueues the beginning of the names of the queues that have metrics; empty if none has
  */
 public record NodeConfig(
         String cluster,
@@ -21,7 +24,18 @@ public record NodeConfig(
         Limits limits,
         Raft raft,
         Snapshots snapshots,
-        Disk disk) {
+        Disk disk,
+        int maxVersion,
+        Optional<String> meteredQueues) {
+    /** Returns the node with that name in the configuration file. The cluster may have other members. */
+    public Optional<MemberConfig> member(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    /** Returns the addresses that another node has for this one alone; empty if there are none. */
+    public Optional<AdvertisedAddresses.Route> routeTo(String node) {
+        return member(node).map(member -> member.advertised().routes().get(self.name()));
+    }
 
     /**
      * Settings for the leases of sessions.

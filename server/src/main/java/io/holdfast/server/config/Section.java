@@ -3,6 +3,7 @@ package io.holdfast.server.config;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -74,10 +75,10 @@ final class Section {
         if (value == null) {
             return byDefault;
         }
-        return switch (scalar(value)) {
+        return switch (scalar(value).toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw value.location().error(value.described() + " is not true or false");
+            default -> throw value.location().error(value.described() + " is not a flag; write true or false");
         };
     }
 
@@ -133,6 +134,19 @@ final class Section {
 
     private String described(String key) {
         return required(key).described();
+    }
+
+    /** Returns the value in lower case. It must be one of the choices. */
+    String choice(String key, List<String> choices) {
+        String value = text(key).toLowerCase(Locale.ROOT);
+        if (!choices.contains(value)) {
+            throw error(key, described(key) + " is not known; write one of " + String.join(", ", choices));
+        }
+        return value;
+    }
+
+    boolean isGroup(String key) {
+        return mapping.entries().get(key) instanceof Yaml.Mapping;
     }
 
     boolean has(String key) {

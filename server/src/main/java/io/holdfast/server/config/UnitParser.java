@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses durations and sizes: {@code 500ms}, {@code 10s}, {@code 64MiB}, {@code 1048576}. */
-final class UnitParser {
+public final class UnitParser {
     /** Pattern of a duration. Nine digits are enough for all limits, and no product with a unit overflows. */
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
 
@@ -15,7 +15,8 @@ final class UnitParser {
 
     private UnitParser() {}
 
-    static Optional<Duration> duration(String text) {
+    /** Returns a duration; empty if the text is not a duration. */
+    public static Optional<Duration> duration(String text) {
         Matcher matcher = DURATION.matcher(text);
         if (!matcher.matches()) {
             return Optional.empty();

@@ -6,6 +6,7 @@ import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.raft.ClusterIds;
 import io.holdfast.server.raft.PeerIds;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.ratis.protocol.RaftPeerId;
 
@@ -41,6 +42,7 @@ public final class ClusterBootstrap {
     public Decision decide(List<Identity> answers) {
         List<Identity> formed = answers.stream()
                 .filter(identity -> identity.getPeersCount() > 0)
+                .sorted(Comparator.comparingLong(Identity::getPeersIndex).reversed())
                 .toList();
         if (!formed.isEmpty()) {
             boolean same =
@@ -55,7 +57,9 @@ public final class ClusterBootstrap {
     private Decision join(Identity member) {
         List<String> peers = member.getPeersList();
         if (peers.contains(self.toString())) {
-            return new Decision(NodeState.MEMBER, member.getClusterId(), peers);
+            return member.getPeersChanging()
+                    ? new Decision(NodeState.JOINING, member.getClusterId(), List.of())
+                    : new Decision(NodeState.MEMBER, member.getClusterId(), peers);
         }
         boolean nameIsTaken = peers.stream().anyMatch(peer -> PeerIds.node(peer).equals(PeerIds.node(self)));
         return new Decision(nameIsTaken ? NodeState.UNADMITTED : NodeState.JOINING, member.getClusterId(), List.of());

@@ -7,15 +7,15 @@ import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.protocol.v1.PreVoteResponse;
+import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.Endpoint;
-import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.raft.PeerIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,52 +28,61 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests the identities and the pre-votes of the other nodes in the configuration. */
+/**
+ * Requests the identities and the pre-votes of the other members. Until this node knows the members, it uses the nodes
+ * in the configuration.
+ */
 public final class PeerDiscovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDiscovery.class);
     private static final long DEADLINE_MILLIS = 1_000;
 
     private final NodeConfig config;
     private final Supplier<String> cluster;
-    private final Map<String, ManagedChannel> channels = new TreeMap<>();
-    /**
-     * Ids of foreign clusters that were logged last, by the node of the configuration at whose address a node of them
-     * responds.
-     */
+    private final Supplier<List<RaftPeer>> members;
+    private final PeerChannels channels = new PeerChannels();
+
+    /** Ids of foreign clusters that were logged last, by the name under which one of their nodes responds. */
     private final Map<String, String> foreignClusters = new ConcurrentHashMap<>();
 
     /**
      * Creates the connections to the other nodes.
      *
      * @param cluster returns the id of this node's cluster; empty if it is not known, or if the cluster has none
+     * @param members returns the members of the Raft group; empty if they are not known
      */
-    public PeerDiscovery(NodeConfig config, Supplier<String> cluster) {
+    public PeerDiscovery(NodeConfig config, Supplier<String> cluster, Supplier<List<RaftPeer>> members) {
         this.config = config;
         this.cluster = cluster;
-        for (MemberConfig member : config.members()) {
-            if (!member.name().equals(config.self().name())) {
-                Endpoint address = member.clientFrom(config.self().name());
-                channels.put(
-                        member.name(),
-                        NettyChannelBuilder.forAddress(address.host(), address.port())
-                                .usePlaintext()
-                                .build());
-            }
-        }
+        this.members = members;
     }
 
-    /** Returns the number of other nodes in the configuration. */
-    public int count() {
-        return channels.size();
+    /** Returns the advertised client addresses of the other nodes, by name. */
+    private Map<String, Endpoint> others() {
+        Map<String, Endpoint> others = new TreeMap<>();
+        members.get().forEach(peer -> others.put(PeerIds.node(peer.getId()), Endpoint.parse(peer.getClientAddress())));
+        if (others.isEmpty()) {
+            config.members()
+                    .forEach(member ->
+                            others.put(member.name(), member.advertised().client()));
+        }
+        others.remove(config.self().name());
+        return others;
+    }
+
+    private ManagedChannel channel(String node, Endpoint advertised) {
+        return channels.to(
+                node,
+                config.routeTo(node).map(AdvertisedAddresses.Route::client).orElse(advertised));
     }
 
     /** Returns the identities of all other nodes that respond. */
     public List<Identity> identities() {
         List<Identity> answers = new ArrayList<>();
-        channels.keySet().forEach(node -> identity(node).ifPresent(answers::add));
+        others().forEach((node, address) -> identity(node, address).ifPresent(answers::add));
         return answers;
     }
 
@@ -85,20 +94,15 @@ public final class PeerDiscovery implements AutoCloseable {
     }
 
     /** Returns whether the id belongs to another cluster. Returns false if either cluster has no id. */
-    private boolean isOther(String id) {
+    public boolean isOther(String id) {
         String own = cluster.get();
         return !own.isEmpty() && !id.isEmpty() && !id.equals(own);
     }
 
-    /** Returns the identity of a node. Returns empty if the node does not respond, or belongs to another cluster. */
-    public Optional<Identity> identity(String node) {
-        ManagedChannel channel = channels.get(node);
-        if (channel == null) {
-            return Optional.empty();
-        }
+    /** Returns the identity of a node. Returns empty if the node does not respond, or reports other names. */
+    public Optional<Identity> identity(String node, Endpoint advertised) {
         try {
-            channel.resetConnectBackoff();
-            Identity identity = AdminGrpc.newBlockingStub(channel)
+            Identity identity = AdminGrpc.newBlockingStub(channel(node, advertised))
                     .withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
                     .identify(IdentifyRequest.getDefaultInstance());
             if (identity.getCluster().equals(config.cluster())
@@ -157,13 +161,12 @@ public final class PeerDiscovery implements AutoCloseable {
     }
 
     private void preVote(String node, PreVoteRequest request, Duration timeout, Consumer<Boolean> answer) {
-        ManagedChannel channel = channels.get(node);
-        if (channel == null) {
+        Endpoint address = others().get(node);
+        if (address == null) {
             answer.accept(false);
             return;
         }
-        channel.resetConnectBackoff();
-        ListenableFuture<PreVoteResponse> response = AdminGrpc.newFutureStub(channel)
+        ListenableFuture<PreVoteResponse> response = AdminGrpc.newFutureStub(channel(node, address))
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .preVote(request);
         Futures.addCallback(
@@ -185,6 +188,6 @@ public final class PeerDiscovery implements AutoCloseable {
 
     @Override
     public void close() {
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        channels.close();
     }
 }

@@ -22,6 +22,7 @@ final class Admission {
     private static final int SMALL_BYTES = 2 * Limits.UPDATE_ENTRIES;
 
     private final int maxValueBytes;
+    private final VersionGate versions;
     private final Supplier<Optional<String>> lowDisk;
     private final Consumer<String> refusedBounds;
 
@@ -30,7 +31,12 @@ final class Admission {
      * @param lowDisk returns the name of a node whose disk is low; empty if there is none
      * @param refusedBounds receives the name of the limit, for each refusal that has one
      */
-    Admission(int maxValueBytes, Supplier<Optional<String>> lowDisk, Consumer<String> refusedBounds) {
+    Admission(
+            int maxValueBytes,
+            Supplier<Optional<String>> lowDisk,
+            Consumer<String> refusedBounds,
+            VersionGate versions) {
+        this.versions = versions;
         this.maxValueBytes = maxValueBytes;
         this.lowDisk = lowDisk;
         this.refusedBounds = refusedBounds;
@@ -75,6 +81,10 @@ final class Admission {
                     "",
                     "This version of the server does not support a field of the command. Use a client of a matching"
                             + " release.");
+        }
+        Optional<String> tooNew = versions.problem(command);
+        if (tooNew.isPresent()) {
+            return refusal(RefusalCode.UNSUPPORTED, "", tooNew.get());
         }
         Optional<String> low = lowDisk.get();
         if (low.isEmpty() && command.getSerializedSize() < Math.min(SMALL_BYTES, maxValueBytes)) {

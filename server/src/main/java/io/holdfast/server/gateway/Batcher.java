@@ -230,7 +230,7 @@ final class Batcher implements AutoCloseable {
         overflowed = !queue.isEmpty() && !held;
         due = overflowed;
         inFlight++;
-        return new Filled(term.log(), next.toBatch(), shares);
+        return new Filled(term.log(), next.toBatch(leadership.version()), shares);
     }
 
     /**

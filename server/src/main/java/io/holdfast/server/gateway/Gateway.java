@@ -76,9 +76,10 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         OpenStreams open = new OpenStreams(counts.connections(), unopened, metrics.limits());
         this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
         SessionHandshake handshake =
-                new SessionHandshake(config, directory, batcher, sessionLimit, leadership, streams);
+                new SessionHandshake(config, directory, batcher, sessionLimit, leadership, streams, metrics);
         this.delivery = new ResultDelivery(leadership, streams, handshake, cursors, operators, batcher, flow, metrics);
-        Admission admission = new Admission(config.limits().valueBytes(), lowDisk, metrics.limits()::refused);
+        Admission admission = new Admission(
+                config.limits().valueBytes(), lowDisk, metrics.limits()::refused, new VersionGate(leadership::version));
         Admission.loadDescriptors();
         RequestRouter router = new RequestRouter(admission, batcher, cursors, delivery);
         this.context = new StreamContext(leadership, directory, handshake, keepAlives, router, streams, flow, metrics);
@@ -142,6 +143,20 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     /** Returns the state of the term in which this node leads; null if it does not lead. */
     public @Nullable LeaderTerm leaderTerm() {
         return leadership.current();
+    }
+
+    /** Returns the cluster version under which this node, as the leader, appends entries. */
+    public int version() {
+        return leadership.version();
+    }
+
+    /**
+     * Raises the cluster version with the next entry. Ignores lower versions.
+     *
+     * @param term the term in which all members have agreed; 0 while the cluster forms
+     */
+    public void raiseVersion(long term, int agreed) {
+        leadership.raiseVersion(term, agreed);
     }
 
     private long openSessions() {

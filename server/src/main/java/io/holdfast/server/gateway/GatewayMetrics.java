@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.server.metrics.LatencyTimers;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LogBatch;
+import io.holdfast.statemachine.core.ApplyResult;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
@@ -13,8 +15,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Metrics of the gateway. */
 public final class GatewayMetrics {
-    private final Counter outcomes;
-    private final Counter answers;
+    private final RequestMetrics requests;
+    private final Counter opened;
+    private final Counter closed;
+    private final Counter expired;
+    private final Counter lost;
     private final DistributionSummary batchItems;
     private final DistributionSummary batchBytes;
     private final Timer commits;
@@ -33,17 +38,18 @@ public final class GatewayMetrics {
         failedStreams = Counter.builder("holdfast.streams.failed")
                 .description("Streams that were ended because a frame could not be sent")
                 .register(registry);
-        outcomes = Counter.builder("holdfast.outcomes")
-                .description("Outcomes of commands, including outcomes that are sent again")
-                .register(registry);
-        answers = Counter.builder("holdfast.answers")
-                .description("Queries that were answered")
-                .register(registry);
+        requests = new RequestMetrics(registry);
+        opened = sessionCounter(registry, "opened", "Sessions that this node has opened as the leader");
+        closed = sessionCounter(registry, "closed", "Sessions that their clients have closed");
+        expired = sessionCounter(registry, "expired", "Sessions that have expired");
+        lost = sessionCounter(registry, "lost", "Sessions that their clients have reported as lost");
         batchItems = DistributionSummary.builder("holdfast.batch.items")
                 .description("Items in one log entry")
+                .serviceLevelObjectives(1, 4, 16, 64, 256, 1024)
                 .register(registry);
         batchBytes = DistributionSummary.builder("holdfast.batch.bytes")
                 .description("Bytes of one log entry")
+                .serviceLevelObjectives(1 << 8, 1 << 12, 1 << 16, 1 << 20)
                 .baseUnit("bytes")
                 .register(registry);
         commits = LatencyTimers.register(
@@ -73,8 +79,25 @@ public final class GatewayMetrics {
         commits.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    void completed(int count) {
-        outcomes.increment(count);
+    RequestMetrics requests() {
+        return requests;
+    }
+
+    /** Counts the sessions that an entry has opened and ended. */
+    void sessions(ApplyResult applied) {
+        applied.opened().forEach(session -> opened.increment());
+        applied.ended()
+                .forEach(ended -> (ended.reason() == SessionEnded.Reason.EXPIRED ? expired : closed).increment());
+    }
+
+    void sessionLost() {
+        lost.increment();
+    }
+
+    private static Counter sessionCounter(MeterRegistry registry, String event, String description) {
+        return Counter.builder("holdfast.sessions." + event)
+                .description(description)
+                .register(registry);
     }
 
     /** Registers gauges of the unsent bytes and of the paused streams. */
@@ -95,9 +118,5 @@ public final class GatewayMetrics {
 
     void streamFailed() {
         failedStreams.increment();
-    }
-
-    void answered() {
-        answers.increment();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.raft.LeadershipListener;
 import io.holdfast.server.raft.ReplicatedLog;
@@ -9,6 +10,7 @@ import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +34,7 @@ final class Leadership implements LeadershipListener {
     private final EntryPace pace = new EntryPace(System::nanoTime);
     private final AtomicLong generation = new AtomicLong();
 
+    private final AtomicInteger agreedVersion = new AtomicInteger(ClusterVersions.FIRST);
     private final Object lock = new Object();
     private long endedTerm;
     private boolean stopping;
@@ -54,6 +57,27 @@ final class Leadership implements LeadershipListener {
     @Nullable
     LeaderTerm current() {
         return current;
+    }
+
+    /** Returns the cluster version of the next entry. It does not decrease within a term. */
+    int version() {
+        LeaderTerm now = current;
+        return Math.max(
+                agreedVersion.get(),
+                now == null ? ClusterVersions.FIRST : now.kernel().version());
+    }
+
+    /**
+     * Notes that all members agree to a version, unless the term has ended. The next entry raises the cluster to it.
+     */
+    void raiseVersion(long term, int agreed) {
+        synchronized (lock) {
+            LeaderTerm now = current;
+            if (term == (now == null ? 0 : now.term()) && agreed > version()) {
+                LOG.info("members agree to a new cluster version version={}", agreed);
+                agreedVersion.set(agreed);
+            }
+        }
     }
 
     /** Returns the pace of the entries, which all terms of this node share. */
@@ -99,6 +123,7 @@ final class Leadership implements LeadershipListener {
                 return;
             }
             current = null;
+            agreedVersion.set(ClusterVersions.FIRST); // another leader may add a member of an earlier release
             endStreams(); // under the lock: the streams of the next term must stay open
         }
         LOG.info("leadership lost node={} term={}", node, term);

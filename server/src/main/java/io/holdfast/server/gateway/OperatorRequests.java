@@ -34,8 +34,7 @@ public final class OperatorRequests {
     /** Makes all nodes compute the hash of their state after one entry. The future returns the index of that entry. */
     public CompletableFuture<Long> markState() {
         CompletableFuture<Long> index = new CompletableFuture<>();
-        LogItem mark =
-                LogItem.newBuilder().setMark(MarkState.getDefaultInstance()).build();
+        LogItem mark = supported(LogItem.newBuilder().setMark(MarkState.getDefaultInstance()));
         synchronized (marks) { // the futures and the items must have the same order
             marks.add(index);
             batcher.add(GatewayRequest.Append.of(mark));
@@ -50,11 +49,20 @@ public final class OperatorRequests {
         CollectGarbage collect = CollectGarbage.newBuilder()
                 .setRowsAnEntry(GARBAGE_ROWS_PER_ENTRY)
                 .build();
+        LogItem item = supported(LogItem.newBuilder().setCollect(collect));
         collections.add(result);
-        batcher.add(new GatewayRequest.GarbageCollection(
-                LogItem.newBuilder().setCollect(collect).build(), result));
+        batcher.add(new GatewayRequest.GarbageCollection(item, result));
         failUnlessLeading();
         return result;
+    }
+
+    /** Returns the item, and refuses one that a member could not apply. */
+    private LogItem supported(LogItem.Builder builder) {
+        LogItem item = builder.build();
+        new VersionGate(leadership::version).problem(item).ifPresent(problem -> {
+            throw new UnsupportedOperationException(problem);
+        });
+        return item;
     }
 
     /** Fails requests that were added after the term ended: the batcher drops them. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -59,8 +60,11 @@ final class RequestBatch implements LogBatch.Listener {
         }
     }
 
-    /** Returns the batch for the log, with the current log time and the current budget of work. */
-    LogBatch toBatch() {
+    /** Returns the batch for the log, with the cluster version, the current log time and the current budget of work. */
+    LogBatch toBatch(int version) {
+        if (version > ClusterVersions.FIRST) { // nodes of the first version do not know the field
+            entry.setVersion(version);
+        }
         entry.setTimeNanos(term.clock().now()).setWork(term.pace().units());
         return new LogBatch(entry.build(), this);
     }

@@ -49,7 +49,10 @@ final class RequestRouter {
             return;
         }
         switch (request.getRequestCase()) {
-            case COMMAND -> command(session, request.getCommand(), share);
+            case COMMAND -> {
+                stream.times.begin(request.getCommand());
+                command(session, request.getCommand(), share);
+            }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
                 batcher.add(new GatewayRequest.StateRead(context -> recall(stream, session, sequence, context), share));
@@ -79,6 +82,7 @@ final class RequestRouter {
         } else if (query.getCursor() != 0 || query.hasCloseCursor()) {
             cursors.query(stream, query, share);
         } else {
+            stream.times.begin(query);
             batcher.add(new GatewayRequest.QueryRequest(query, stream, bytes, share));
         }
     }

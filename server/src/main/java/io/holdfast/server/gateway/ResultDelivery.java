@@ -61,7 +61,7 @@ final class ResultDelivery {
 
     /** Adds the answer to a query. */
     void answered(SessionStream stream, long id, Answer answer) {
-        metrics.answered();
+        stream.times.end(id, answer);
         if (isCurrent(stream) && stream.add(id, answer)) {
             toFlush.add(stream);
         }
@@ -99,7 +99,7 @@ final class ResultDelivery {
         applied.opened().forEach(session -> handshake.opened(term, session));
         applied.completions().forEach(this::completed);
         applied.parked().forEach(waiting -> parked(waiting.session(), waiting.sequence()));
-        metrics.completed(applied.completions().size());
+        metrics.sessions(applied);
         toFlush.forEach(SessionStream::flush);
         toFlush.clear();
         applied.violations().forEach(violation -> {
@@ -117,6 +117,9 @@ final class ResultDelivery {
 
     private void completed(ApplyResult.Completion completion) {
         SessionStream stream = streams.of(completion.session());
+        if (stream != null) {
+            stream.times.end(completion.sequence(), completion.outcome());
+        }
         if (stream != null && stream.add(completion.sequence(), completion.outcome())) {
             toFlush.add(stream);
         }
@@ -124,6 +127,9 @@ final class ResultDelivery {
 
     private void parked(SessionId session, long sequence) {
         SessionStream stream = streams.of(session);
+        if (stream != null) {
+            stream.times.parked(sequence);
+        }
         if (stream != null && stream.add(OutcomeLookup.parked(sequence))) {
             toFlush.add(stream);
         }

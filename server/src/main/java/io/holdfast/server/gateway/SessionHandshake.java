@@ -30,6 +30,7 @@ final class SessionHandshake {
     private final SessionLimit limit;
     private final Leadership leadership;
     private final StreamRegistry streams;
+    private final GatewayMetrics metrics;
     private final SecureRandom random = new SecureRandom();
     private final HelloQueue waiting = new HelloQueue();
     /** Streams whose sessions are being opened, by the secret of the session. */
@@ -46,7 +47,9 @@ final class SessionHandshake {
             Batcher batcher,
             SessionLimit limit,
             Leadership leadership,
-            StreamRegistry streams) {
+            StreamRegistry streams,
+            GatewayMetrics metrics) {
+        this.metrics = metrics;
         this.config = config;
         this.directory = directory;
         this.batcher = batcher;
@@ -127,6 +130,7 @@ final class SessionHandshake {
      * stream has ended: the client will not resume that session. The thread that applies entries calls this method.
      */
     private void replace(SessionStream stream, Hello hello, ReadContext context) {
+        metrics.sessionLost();
         SessionId lost = new SessionId(hello.getLostSession().getSession());
         SessionRow row = context.view().get(Tables.SESSIONS, Tables.SESSIONS.key(lost.value()));
         if (row == null
@@ -290,6 +294,7 @@ final class SessionHandshake {
                 .setNode(config.self().name())
                 .addAllMembers(directory.members())
                 .setLastSequence(row.getLastSequence())
+                .setClusterVersion(leadership.version())
                 .setCluster(directory.cluster())
                 .build();
     }

@@ -36,6 +36,8 @@ final class SessionStream
         implements StreamObserver<ClientFrame>, KeepAliveReceiver.Source, RequestWindow.Target, UnopenedStreams.Stream {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStream.class);
 
+    final RequestTimes times;
+
     private final StreamContext context;
     private final ServerCallStreamObserver<ServerFrame> out;
     private final FrameQueue queue;
@@ -58,6 +60,7 @@ final class SessionStream
     SessionStream(StreamContext context, ServerCallStreamObserver<ServerFrame> out) {
         this.context = context;
         this.out = out;
+        this.times = new RequestTimes(context.metrics().requests());
         this.queue = new FrameQueue(out, context.flow().unsentBytes());
         this.window = new RequestWindow(this, sizes, context.flow().waitingBytes());
         out.disableAutoRequest();

@@ -4,13 +4,13 @@ package io.holdfast.server.health;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.holdfast.server.config.Endpoint;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Serves health and metrics over HTTP. {@code /health/live} succeeds if the process responds. {@code /health/ready}
@@ -21,6 +21,7 @@ public final class HealthServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
+    private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
     private static final int MOST_SECONDS = 10;
 
     static {
@@ -32,9 +33,13 @@ public final class HealthServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService executor;
 
-    /** @param notReady returns the reason why the node is not ready; empty if it is ready */
-    public HealthServer(Endpoint address, Supplier<String> notReady, PrometheusMeterRegistry metrics)
-            throws IOException {
+    /**
+     * Starts the server.
+     *
+     * @param notReady returns the reason why the node is not ready; empty if it is ready
+     * @param metrics returns the metrics in the format of a content type
+     */
+    public HealthServer(Endpoint address, Supplier<String> notReady, UnaryOperator<String> metrics) throws IOException {
         server = HttpServer.create(new InetSocketAddress(address.host(), address.port()), 0);
         executor = Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, "http-" + address.port());
@@ -47,7 +52,11 @@ public final class HealthServer implements AutoCloseable {
             String reason = notReady.get();
             answer(exchange, reason.isEmpty() ? 200 : 503, TEXT, (reason.isEmpty() ? "ready" : reason) + "\n");
         });
-        server.createContext("/metrics", exchange -> answer(exchange, 200, PROMETHEUS, metrics.scrape()));
+        server.createContext("/metrics", exchange -> {
+            String accepted = String.valueOf(exchange.getRequestHeaders().getFirst("Accept"));
+            String type = accepted.contains("application/openmetrics-text") ? OPEN_METRICS : PROMETHEUS;
+            answer(exchange, 200, type, metrics.apply(type));
+        });
         server.start();
     }
 

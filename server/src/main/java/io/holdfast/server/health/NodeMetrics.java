@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.health;
 
+import io.holdfast.protocol.v1.MemberStatus;
+import io.holdfast.server.admin.Release;
+import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.MemberDisks;
@@ -8,90 +11,135 @@ import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.StateHashService;
 import io.holdfast.statemachine.Kernel;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Metrics of the JVM and of the parts of a node. */
 public final class NodeMetrics implements AutoCloseable {
+    private final NodeConfig config;
+    private final PrometheusMeterRegistry registry;
     private final JvmGcMetrics gc = new JvmGcMetrics();
 
-    /** Registers the gauges of the JVM and of the parts of the node. */
-    public NodeMetrics(
-            MeterRegistry registry,
-            LimitMetrics limits,
-            RaftNode raft,
-            Gateway gateway,
-            DiskGuard disk,
-            MemberDisks memberDisks) {
+    /** Updates of the gauges that need a search. They run before each scrape. */
+    private final List<Runnable> updates = new CopyOnWriteArrayList<>();
+
+    /** Registers the metrics that exist before Raft starts. */
+    public NodeMetrics(NodeConfig config, PrometheusMeterRegistry registry, Supplier<String> notReady) {
+        this.config = config;
+        this.registry = registry;
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry); // each connection takes one
         gc.bindTo(registry);
-        gauge(registry, "holdfast.term", "Raft term", raft, node -> node.info().getCurrentTerm());
-        gauge(registry, "holdfast.commit.index", "Index of the last committed entry", raft, RaftNode::committedIndex);
+        Gauge.builder("holdfast.build.info", () -> 1)
+                .description("Name and release of this node")
+                .tag("node", config.self().name())
+                .tag("version", Release.version())
+                .tag("java", Runtime.version().toString())
+                .register(registry);
+        flag(
+                "ready",
+                "this node is a member and has caught up",
+                () -> notReady.get().isEmpty());
+    }
+
+    /** Registers the metrics of a node that has started Raft. */
+    public void watch(LimitMetrics limits, RaftNode raft, Gateway gateway, DiskGuard disk, MemberDisks memberDisks) {
+        log(raft);
+        store(raft);
+        flag("leader", "this node leads and serves sessions", () -> gateway.leaderTerm() != null);
+        gauge("connections", "Open session streams", gateway::connections);
+        gauge("queued.bytes", "Requests that are in no entry yet", gateway::queuedBytes);
+        gauge("disk.free.bytes", "Free space on the volume of the data folder", disk::freeBytes);
+        flag("disk.low", "the disk of this node is low", disk::isLow);
         gauge(
-                registry,
-                "holdfast.applied.index",
-                "Index of the last applied entry",
-                raft,
-                node -> node.info().getLastAppliedIndex());
-        gauge(registry, "holdfast.snapshot.index", "Index of the last snapshot", raft, RaftNode::snapshotIndex);
-        gauge(
-                registry,
-                "holdfast.unsnapped.bytes",
-                "Bytes that were applied since the last snapshot",
-                raft,
-                RaftNode::bytesSinceSnapshot);
-        gauge(registry, "holdfast.log.bytes", "Size of the Raft log on disk", raft, RaftNode::logBytes);
-        gauge(registry, "holdfast.sessions", "Open sessions", raft, NodeMetrics::sessions);
-        gauge(
-                registry,
-                "holdfast.leader",
-                "1 if this node leads and serves sessions, else 0",
-                gateway,
-                g -> g.leaderTerm() == null ? 0 : 1);
-        gauge(registry, "holdfast.connections", "Open session streams", gateway, Gateway::connections);
-        gauge(registry, "holdfast.queued.bytes", "Requests that are in no entry yet", gateway, Gateway::queuedBytes);
+                "disk.low.members",
+                "Members with low disks; only the leader reports other members",
+                () -> memberDisks.lowNodes().size());
         limits.watch(StateHashService.LIMIT, raft.hashes().limit(), raft.hashes(), StateHashService::running);
-        disks(registry, disk, memberDisks);
+        LabelledGauges<MemberStatus> peers = new LabelledGauges<>(registry, "peer", MemberStatus::getNode)
+                .add(
+                        "peer.lag.entries",
+                        "Committed entries that the peer has not confirmed",
+                        MemberStatus::getLagEntries)
+                .add(
+                        "peer.lag.seconds",
+                        "Age of the oldest entry that the peer has not confirmed",
+                        peer -> peer.getLagMillis() / 1e3)
+                .add(
+                        "peer.last.contact.seconds",
+                        "Time since the last response of the peer",
+                        peer -> peer.getLastContactMillis() / 1e3);
+        updates.add(() -> peers.set(raft.progress().followers()));
+        updates.add(new StateMetrics(registry, raft, config.meteredQueues())::update);
     }
 
-    private static void disks(MeterRegistry registry, DiskGuard disk, MemberDisks memberDisks) {
+    private void log(RaftNode raft) {
+        flag("has.leader", "this node has a leader", () -> raft.leader() != null);
+        gauge("members", "Voters of the Raft group", () -> raft.peers().size());
+        gauge("term", "Raft term", () -> raft.info().getCurrentTerm());
+        gauge("commit.index", "Index of the last committed entry", raft::committedIndex);
         gauge(
-                registry,
-                "holdfast.disk.free.bytes",
-                "Free space on the volume of the data folder",
-                disk,
-                DiskGuard::freeBytes);
-        gauge(
-                registry,
-                "holdfast.disk.low",
-                "1 if the disk of this node is low, else 0",
-                disk,
-                guard -> guard.isLow() ? 1 : 0);
-        gauge(
-                registry,
-                "holdfast.disk.low.members",
-                "Members with low disks, including this one; only the leader knows those of others",
-                memberDisks,
-                disks -> disks.lowNodes().size());
+                "applied.index",
+                "Index of the last applied entry",
+                () -> raft.info().getLastAppliedIndex());
+        gauge("snapshot.index", "Index of the last snapshot", raft::snapshotIndex);
+        gauge("unsnapped.bytes", "Bytes that were applied since the last snapshot", raft::bytesSinceSnapshot);
+        gauge("log.bytes", "Size of the Raft log on disk", raft::logBytes);
     }
 
-    private static double sessions(RaftNode raft) {
+    private void store(RaftNode raft) {
+        gauge("sessions", "Open sessions", () -> read(raft, Kernel::sessionCount));
+        gauge("cluster.version", "Cluster version in the state of this node", () -> read(raft, Kernel::version));
+        gauge(
+                "store.file.bytes",
+                "Size of the files of RocksDB",
+                () -> raft.storeStatistics().fileBytes());
+        gauge(
+                "store.memory.bytes",
+                "Memtables and block cache of RocksDB",
+                () -> raft.storeStatistics().memoryBytes());
+        gauge(
+                "store.pending.compaction.bytes",
+                "Data that RocksDB still has to compact",
+                () -> raft.storeStatistics().pendingCompactionBytes());
+        FunctionCounter.builder(
+                        "holdfast.store.stalls",
+                        raft,
+                        node -> node.storeStatistics().stalls())
+                .description("Times that RocksDB has delayed or stopped writes")
+                .register(registry);
+    }
+
+    private static double read(RaftNode raft, ToDoubleFunction<Kernel> value) {
         Kernel kernel = raft.kernel();
-        return kernel == null ? Double.NaN : kernel.sessionCount();
+        return kernel == null ? Double.NaN : value.applyAsDouble(kernel);
     }
 
-    private static <T> void gauge(
-            MeterRegistry registry, String name, String description, T of, ToDoubleFunction<T> value) {
-        Gauge.builder(name, of, value).description(description).register(registry);
+    private void flag(String name, String condition, BooleanSupplier value) {
+        gauge(name, "1 if " + condition + ", else 0", () -> value.getAsBoolean() ? 1 : 0);
+    }
+
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder("holdfast." + name, value).description(description).register(registry);
+    }
+
+    /** Returns all metrics in the format of a content type. */
+    public synchronized String scrape(String contentType) {
+        updates.forEach(Runnable::run);
+        return registry.scrape(contentType);
     }
 
     @Override

@@ -3,8 +3,6 @@ package io.holdfast.server.housekeeping;
 
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.Gateway;
-import io.holdfast.server.gateway.LeaderTerm;
-import io.holdfast.server.raft.GroupMembership;
 import io.holdfast.server.raft.RaftNode;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,7 +22,6 @@ public final class Housekeeper implements AutoCloseable {
 
     private final RaftNode raft;
     private final Gateway gateway;
-    private final GroupMembership members;
     private final LeaderDuties leaderDuties;
     private final SnapshotSchedule snapshots;
     private final DiskGuard disk;
@@ -35,7 +32,6 @@ public final class Housekeeper implements AutoCloseable {
     private final ScheduledExecutorService slowTicks;
     private final ScheduledExecutorService probes;
     private final ScheduledExecutorService disks;
-    private long resetTerm;
 
     public Housekeeper(
             NodeConfig config,
@@ -48,7 +44,6 @@ public final class Housekeeper implements AutoCloseable {
             Watchdog watchdog) {
         this.raft = raft;
         this.gateway = gateway;
-        this.members = new GroupMembership(raft);
         this.leaderDuties = new LeaderDuties(gateway);
         this.snapshots = new SnapshotSchedule(config.snapshots(), new RaftState(raft), System::nanoTime);
         this.disk = disk;
@@ -84,10 +79,6 @@ public final class Housekeeper implements AutoCloseable {
         snapshots.tick();
         gateway.endSilentStreams();
         gateway.closeUnusedCursors();
-        LeaderTerm term = gateway.leaderTerm();
-        if (term != null && term.term() != resetTerm && members.resetPriorities()) {
-            resetTerm = term.term();
-        }
     }
 
     private void watchOthers() {

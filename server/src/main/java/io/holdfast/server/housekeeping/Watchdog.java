@@ -52,8 +52,7 @@ public final class Watchdog {
             // Ratis also closes itself if the leader reports that this node is not a member. The other nodes know the
             // reason.
             String reason = whyNoMember.get();
-            fatalErrors.stop(
-                    reason.isEmpty() ? "Ratis has closed itself; earlier log lines have the cause" : reason, null);
+            fatalErrors.stop(reason.isEmpty() ? whyClosed() : reason, null);
             return;
         }
         LeaderTerm serving = gateway.leaderTerm();
@@ -69,6 +68,13 @@ public final class Watchdog {
             fatalErrors.stop(
                     "a snapshot from the leader was not installed in time; earlier log lines have the cause", null);
         }
+    }
+
+    /** Returns the reason by this node's own log. Ratis also closes itself if the leader fails while it removes it. */
+    private String whyClosed() {
+        return raft.peerSet().peers().contains(raft.id().toString())
+                ? "Ratis has closed itself; earlier log lines have the cause"
+                : "this node was removed from the cluster, or a change of members was interrupted; check with 'bin/holdfast member list'";
     }
 
     /**

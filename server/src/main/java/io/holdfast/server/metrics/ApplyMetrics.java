@@ -13,10 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class ApplyMetrics {
     private final Timer applied;
+    private final SnapshotMetrics snapshots;
     private final AtomicLong backlog = new AtomicLong();
 
     public ApplyMetrics(MeterRegistry registry) {
         applied = LatencyTimers.register(registry, "holdfast.apply", "Time to apply one log entry");
+        snapshots = new SnapshotMetrics(registry);
         Gauge.builder("holdfast.apply.backlog", backlog, AtomicLong::get)
                 .description("Items that later log entries must still apply")
                 .register(registry);
@@ -30,5 +32,9 @@ public final class ApplyMetrics {
     /** Records the number of items that later entries must still apply. */
     public void backlog(long items) {
         backlog.set(items);
+    }
+
+    public SnapshotMetrics snapshots() {
+        return snapshots;
     }
 }

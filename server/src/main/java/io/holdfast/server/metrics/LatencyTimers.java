@@ -2,6 +2,7 @@
 package io.holdfast.server.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 
@@ -31,8 +32,14 @@ public final class LatencyTimers {
 
     /** Registers a timer with these buckets. */
     public static Timer register(MeterRegistry registry, String name, String description) {
+        return register(registry, name, description, Tags.empty());
+    }
+
+    /** Registers a timer with these buckets and with labels. */
+    public static Timer register(MeterRegistry registry, String name, String description, Tags tags) {
         return Timer.builder(name)
                 .description(description)
+                .tags(tags)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }

@@ -8,6 +8,8 @@ import io.holdfast.server.raft.FileTrees;
 import io.holdfast.server.raft.LogCheck;
 import io.holdfast.server.raft.LogMark;
 import io.holdfast.server.raft.PeerIds;
+import io.holdfast.server.raft.PeerSet;
+import io.holdfast.server.raft.VoteGuard;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -31,11 +33,13 @@ import org.jspecify.annotations.Nullable;
  * lost its folder is a new node for the cluster.
  */
 final class DataFolder implements AutoCloseable {
-    private static final String IDENTITY = "identity.properties";
+    static final String IDENTITY = "identity.properties";
     private static final String NEXT_IDENTITY = IDENTITY + ".next";
     private static final String LOCK = "lock";
     private static final String RAFT = "raft";
     private static final String CLUSTER_ID = "cluster-id";
+    private static final String PEERS_INDEX = "peers-index";
+    private static final String RESTORED_ON = "restored-on";
     /**
      * Property that is set if the folder has a {@link LogMark}. Folders of earlier versions have none until Raft has
      * started.
@@ -64,6 +68,7 @@ final class DataFolder implements AutoCloseable {
         try {
             Files.createDirectories(path);
             channel = lock(path);
+            NewCluster.requireNotInterrupted(path);
             Properties identity = read(path);
             if (identity == null) {
                 identity = create(config, path);
@@ -87,7 +92,7 @@ final class DataFolder implements AutoCloseable {
         }
     }
 
-    private static FileChannel lock(Path path) throws IOException, NodeStartException {
+    static FileChannel lock(Path path) throws IOException, NodeStartException {
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock;
         try {
@@ -114,19 +119,27 @@ final class DataFolder implements AutoCloseable {
     }
 
     private static Properties create(NodeConfig config, Path path) throws IOException, NodeStartException {
+        List<String> foreign = content(path);
+        if (!foreign.isEmpty()) {
+            throw new NodeStartException("the data folder " + path + " contains " + foreign.get(0)
+                    + ", but is not a data folder of a node; configure an empty folder, or empty this one");
+        }
+        return writeIdentity(config, path, "");
+    }
+
+    /** Returns the names in the folder, without those that an empty data folder may have. */
+    static List<String> content(Path path) throws IOException {
         try (Stream<Path> entries = Files.list(path)) {
-            List<String> foreign = entries.map(entry -> entry.getFileName().toString())
-                    .filter(name -> !name.equals(LOCK)
-                            && !name.equals(NEXT_IDENTITY)
-                            && !name.endsWith(".log")
-                            && !name.endsWith(".pid"))
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> !List.of(LOCK, NEXT_IDENTITY, "lost+found").contains(name))
+                    .filter(name -> !name.endsWith(".log") && !name.endsWith(".pid"))
                     .sorted()
                     .toList();
-            if (!foreign.isEmpty()) {
-                throw new NodeStartException("the data folder " + path + " contains " + foreign.get(0)
-                        + ", but is not a data folder of a node; configure an empty folder, or empty this one");
-            }
         }
+    }
+
+    /** Gives the folder a new incarnation, which belongs to no cluster. */
+    static Properties writeIdentity(NodeConfig config, Path path, String restoredOn) throws IOException {
         byte[] incarnation = new byte[INCARNATION_BYTES];
         new SecureRandom().nextBytes(incarnation);
         Properties identity = new Properties();
@@ -134,6 +147,7 @@ final class DataFolder implements AutoCloseable {
         identity.setProperty("node", config.self().name());
         identity.setProperty("incarnation", HexFormat.of().formatHex(incarnation));
         identity.setProperty("peers", "");
+        identity.setProperty(RESTORED_ON, restoredOn);
         write(path, identity);
         return identity;
     }
@@ -183,7 +197,23 @@ final class DataFolder implements AutoCloseable {
         return PeerIds.of(identity.getProperty("node", ""), incarnation());
     }
 
-    /** Returns the peer ids of the members when this node joined the cluster; empty if it has not joined yet. */
+    /** Returns the node with the restored state from which the cluster starts; empty if there is none. */
+    synchronized String restoredOn() {
+        return identity.getProperty(RESTORED_ON, "");
+    }
+
+    /** Notes that another node has the first state. This node votes for no log without that state. */
+    synchronized void awaitStateOf(String node) throws IOException {
+        VoteGuard.restrict(path);
+        identity.setProperty(RESTORED_ON, node); // stored together with the members
+    }
+
+    /** Returns the members that this node has stored last. */
+    synchronized PeerSet peerSet() {
+        return new PeerSet(peers(), Long.parseLong(identity.getProperty(PEERS_INDEX, "0")), false);
+    }
+
+    /** Returns the peer ids of the members that this node has stored last; empty if it has not joined yet. */
     synchronized List<String> peers() {
         String peers = identity.getProperty("peers", "");
         return peers.isEmpty() ? List.of() : List.of(peers.split(",", -1));
@@ -208,12 +238,13 @@ final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** Stores that this node is a member of the cluster with that id and these peers. */
-    synchronized void joined(String cluster, List<String> peers) throws IOException {
+    /** Stores that this node is a member of the cluster with that id, with these peers from that log index on. */
+    synchronized void joined(String cluster, List<String> peers, long index) throws IOException {
         Files.createDirectories(path.resolve(RAFT)); // must be first: a member without this folder has lost its log
         identity.setProperty(CLUSTER_ID, cluster);
         LogMark.create(path);
         identity.setProperty(MARKED, "true");
+        identity.setProperty(PEERS_INDEX, Long.toString(index));
         identity.setProperty("peers", String.join(",", peers));
         write(path, identity);
     }

@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers a node whose log had a gap at its end ({@code docs/adr/0029-what-a-power-loss-leaves.md}). It finds the
- * entry that the log must reach, and waits until the leader has sent it. Until then the node receives entries, but does
- * not stand for election, and votes only for logs that reach that entry.
+ * Recovers a node that lacks the restored state of a new cluster, or whose log had a gap at its end ({@code
+ * docs/adr/0029-what-a-power-loss-leaves.md}). It finds the entry that the log must reach, and waits until the leader
+ * has sent it. Until then the node receives entries, but does not stand for election, and votes only for logs that
+ * reach that entry.
  */
 final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
@@ -65,11 +66,11 @@ final class LogRecovery {
             least = Optional.of(longest(LogEnds.entry(raft.logEnd()), otherPeers(), answers));
         }
         if (least.isPresent()) {
-            LOG.info("log had a gap after a crash, recovering least={}", least.get());
+            LOG.info("log incomplete after a crash or a restore, recovering least={}", least.get());
             raft.votes().require(least.get());
         } else if (warn) {
             LOG.warn(
-                    "log had a gap after a crash, and there is no leader missing={}: this node votes when these nodes"
+                    "log incomplete after a crash or a restore, and there is no leader missing={}: this node votes when these nodes"
                             + " run. If one of them is lost for good, stop this node, delete {}, and start it again."
                             + " Entries that only the lost node had are lost then.",
                     missing,

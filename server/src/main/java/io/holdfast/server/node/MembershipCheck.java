@@ -4,6 +4,7 @@ package io.holdfast.server.node;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.raft.PeerIds;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,7 +62,7 @@ final class MembershipCheck {
                         TreeMap::new,
                         Collectors.mapping(Identity::getNode, Collectors.toList())));
         for (Map.Entry<String, List<String>> other : byCluster.entrySet()) {
-            if (other.getValue().size() > nodes / 2) {
+            if (other.getValue().size() > Math.max(nodes, folder.peers().size()) / 2) {
                 return "the data folder " + folder.path() + " belongs to the cluster " + own + ", but "
                         + String.join(", ", other.getValue()) + " belong to the cluster " + other.getKey()
                         + ", which is a new cluster or has other data folders. To add this node to that cluster, empty"
@@ -79,19 +80,20 @@ final class MembershipCheck {
         return !own.isEmpty() && !cluster.isEmpty() && !cluster.equals(own);
     }
 
+    /** Returns the problem if the newest list of members lacks this node. Older lists may precede its addition. */
     private String replaced(List<Identity> answers) {
         String self = folder.peerId().toString();
-        for (Identity identity : answers) {
-            List<String> peers = identity.getPeersList();
-            boolean replaced = identity.getState() == NodeState.MEMBER
-                    && !isOther(folder.cluster(), identity)
-                    && !peers.contains(self)
-                    && peers.stream().anyMatch(peer -> PeerIds.node(peer).equals(PeerIds.node(self)));
-            if (replaced) {
-                return "this node was replaced by " + peers + " while it was down: empty " + folder.path()
-                        + " before you use it again";
-            }
-        }
-        return "";
+        return answers.stream()
+                .filter(identity -> identity.getState() == NodeState.MEMBER && !identity.getPeersChanging())
+                .filter(identity -> !isOther(folder.cluster(), identity))
+                .filter(identity -> identity.getPeersIndex() >= folder.peerSet().index())
+                .max(Comparator.comparingLong(Identity::getPeersIndex))
+                .map(Identity::getPeersList)
+                .filter(peers -> !peers.contains(self))
+                .map(peers -> peers.stream().anyMatch(peer -> PeerIds.node(peer).equals(PeerIds.node(self)))
+                        ? "this node was replaced by " + peers + " while it was down"
+                        : "this node was removed from the cluster, whose members are " + peers)
+                .map(reason -> reason + ": empty " + folder.path() + " before you use it again")
+                .orElse("");
     }
 }

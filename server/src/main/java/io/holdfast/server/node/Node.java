@@ -3,15 +3,20 @@ package io.holdfast.server.node;
 
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.admin.AdminService;
+import io.holdfast.server.admin.MemberChanges;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.discovery.ClusterBootstrap;
 import io.holdfast.server.discovery.PeerDiscovery;
+import io.holdfast.server.discovery.VersionAgreement;
 import io.holdfast.server.gateway.ClientConnections;
 import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.gateway.GatewayMetrics;
+import io.holdfast.server.gateway.LeaderTerm;
+import io.holdfast.server.health.GrpcHealth;
 import io.holdfast.server.health.HealthServer;
 import io.holdfast.server.health.NodeMetrics;
 import io.holdfast.server.housekeeping.DiskGuard;
@@ -20,6 +25,7 @@ import io.holdfast.server.housekeeping.LeaderProbe;
 import io.holdfast.server.housekeeping.MemberDisks;
 import io.holdfast.server.housekeeping.Watchdog;
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.metrics.RatisMetrics;
 import io.holdfast.server.raft.ClusterIds;
 import io.holdfast.server.raft.FatalErrorHandler;
 import io.holdfast.server.raft.GroupMembership;
@@ -30,6 +36,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -43,8 +50,10 @@ import org.slf4j.LoggerFactory;
  * Node of a cluster. Creates the parts of the node, starts them in the order of their dependencies, and closes them.
  */
 public final class Node implements AutoCloseable {
+    /** Exit code of a node that has stopped itself. */
+    public static final int FATAL_EXIT_CODE = 70;
+
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-    private static final long FORMING_MILLIS = 200;
     private static final long TRANSFER_MILLIS = 1_500;
     private static final long JOINING_MILLIS = 1_500;
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
@@ -70,13 +79,15 @@ public final class Node implements AutoCloseable {
     private final GatewayMetrics gatewayMetrics = new GatewayMetrics(metrics);
     private final ClientConnections connections = new ClientConnections();
     private final Gateway gateway;
+    private final MemberChanges changes;
     private final NodeView view;
+    private final NodeMetrics nodeMetrics;
+    private final GrpcHealth grpcHealth = new GrpcHealth();
     private final ClientEventLoops eventLoops;
     private final CountDownLatch terminated = new CountDownLatch(1);
 
     private @Nullable Server server;
     private @Nullable HealthServer health;
-    private @Nullable NodeMetrics nodeMetrics;
     private @Nullable Thread joining;
     private @Nullable Housekeeper housekeeper;
     private volatile @Nullable RaftNode raft;
@@ -92,10 +103,10 @@ public final class Node implements AutoCloseable {
                 fatalErrors.stop(reason, cause);
             }
         };
-        this.peers = new PeerDiscovery(config, folder::cluster);
+        this.peers = new PeerDiscovery(config, folder::cluster, this::members);
         this.membership = new MembershipCheck(folder, config.members().size(), peers::identities);
         this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
-        this.memberDisks = new MemberDisks(config.self().name(), disk, peers::identitiesInCluster, System::nanoTime);
+        this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
         this.view = new NodeView(config, folder, disk, () -> raft);
         this.eventLoops = new ClientEventLoops(
                 config.self().name(),
@@ -103,13 +114,15 @@ public final class Node implements AutoCloseable {
                 gatewayMetrics.limits(),
                 connections);
         this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowNode);
+        this.changes = new MemberChanges(config, peers, gateway::version);
+        this.nodeMetrics = new NodeMetrics(config, metrics, view::notReady);
     }
 
     /** Starts a node. After a fatal error, it halts the process. */
     public static Node start(NodeConfig config) throws NodeStartException {
         return start(config, (reason, cause) -> {
             LOG.error("fatal error, stopping node={} reason={}", config.self().name(), reason, cause);
-            Runtime.getRuntime().halt(70);
+            Runtime.getRuntime().halt(FATAL_EXIT_CODE);
         });
     }
 
@@ -150,15 +163,24 @@ public final class Node implements AutoCloseable {
                     .permitKeepAliveWithoutCalls(true)
                     .intercept(connections)
                     .addService(gateway)
+                    .addServices(grpcHealth.services())
                     .addService(new AdminService(
-                            config, view, gateway, peers, disk, memberDisks, () -> raft, gatewayMetrics.limits()))
+                            config,
+                            view,
+                            gateway,
+                            peers,
+                            changes,
+                            disk,
+                            memberDisks,
+                            () -> raft,
+                            gatewayMetrics.limits()))
                     .build()
                     .start();
         } catch (IOException e) {
             throw portInUse("client", self.client().toString(), e);
         }
         try {
-            health = new HealthServer(self.http(), view::notReady, metrics);
+            health = new HealthServer(self.http(), view::notReady, nodeMetrics::scrape);
         } catch (IOException e) {
             throw portInUse("http", self.http().toString(), e);
         }
@@ -189,24 +211,14 @@ public final class Node implements AutoCloseable {
                 }
                 return;
             }
-            ClusterBootstrap bootstrap = new ClusterBootstrap(folder.peerId(), peers.count());
-            while (!Thread.currentThread().isInterrupted()) {
-                ClusterBootstrap.Decision decision = bootstrap.decide(peers.identities());
-                if (decision.state() == NodeState.MEMBER || decision.state() == NodeState.JOINING) {
-                    if (decision.state() == NodeState.MEMBER) {
-                        folder.joined(decision.cluster(), decision.peers());
-                    } else {
-                        folder.joining(decision.cluster());
-                    }
-                    startRaft(decision.peers());
-                    // must be last: a leader that adds this node connects to its Raft port at once
-                    view.found(decision.state());
-                    recoverLog();
-                    return;
-                }
-                view.found(decision.state());
-                Thread.sleep(FORMING_MILLIS);
-            }
+            ClusterBootstrap.Decision decision = new FirstStart(config, folder, view, peers::identities)
+                    .await(version -> gateway.raiseVersion(0, version));
+            startRaft(decision.peers());
+            // must be last: a leader that adds this node connects to its Raft port at once
+            view.found(decision.state());
+            recoverLog();
+        } catch (NodeStartException e) {
+            fatalErrors.stop(String.valueOf(e.getMessage()), null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
@@ -215,11 +227,12 @@ public final class Node implements AutoCloseable {
     }
 
     private void startRaft(List<String> members) throws IOException {
+        RatisMetrics.attach(folder.peerId().toString(), metrics);
         RaftNode started = RaftNode.start(
                 config,
                 ClusterIds.group(config.cluster(), folder.cluster()),
                 folder.peerId(),
-                members.stream().map(this::peer).toList(),
+                initialPeers(members),
                 folder.path(),
                 fatalErrors,
                 gateway.leadership(),
@@ -230,7 +243,7 @@ public final class Node implements AutoCloseable {
                 return;
             }
             raft = started;
-            nodeMetrics = new NodeMetrics(metrics, gatewayMetrics.limits(), started, gateway, disk, memberDisks);
+            nodeMetrics.watch(gatewayMetrics.limits(), started, gateway, disk, memberDisks);
             housekeeper = new Housekeeper(
                     config,
                     started,
@@ -238,9 +251,21 @@ public final class Node implements AutoCloseable {
                     disk,
                     memberDisks,
                     LeaderProbe.of(config, started, peers),
-                    view::noteMembership,
+                    this::updateState,
                     new Watchdog(started, gateway, membership::problem, membership::otherCluster, fatalErrors));
         }
+    }
+
+    /** Requests the identities of the other members, for the leader. Raises the cluster version if all agree. */
+    private List<Identity> pollMembers() {
+        LeaderTerm term = gateway.leaderTerm();
+        List<Identity> answers = peers.identitiesInCluster();
+        RaftNode now = raft;
+        if (now != null && term != null && !now.peerSet().isChanging()) {
+            changes.ifIdle(() -> gateway.raiseVersion(
+                    term.term(), VersionAgreement.of(now.progress().members(), view.identity(), answers)));
+        }
+        return answers;
     }
 
     private void recoverLog() throws InterruptedException, IOException {
@@ -250,22 +275,36 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private RaftPeer peer(String id) {
-        String name = PeerIds.node(id);
-        MemberConfig member = config.members().stream()
-                .filter(candidate -> candidate.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
-                        "the cluster has a member " + name + " that is not in the configuration"));
-        return PeerIds.peer(
-                RaftPeerId.valueOf(id),
-                member.raft().toString(),
-                member.advertisedClient().toString());
+    /**
+     * Returns the members until Ratis has read them from the log. The configuration may lack a member only after a
+     * change of members, and the log contains all of them then.
+     */
+    private List<RaftPeer> initialPeers(List<String> ids) {
+        List<RaftPeer> configured = new ArrayList<>();
+        for (String id : ids) {
+            config.member(PeerIds.node(id))
+                    .map(MemberConfig::advertised)
+                    .ifPresent(at -> configured.add(PeerIds.peer(
+                            RaftPeerId.valueOf(id),
+                            at.raft().toString(),
+                            at.client().toString())));
+        }
+        return configured.size() == ids.size() ? configured : List.of();
+    }
+
+    private void updateState() {
+        view.noteMembership();
+        grpcHealth.update(notReady().isEmpty(), isServing());
+    }
+
+    private List<RaftPeer> members() {
+        RaftNode now = raft;
+        return now == null ? List.of() : now.peers();
     }
 
     /**
-     * Returns the reason why this node is not ready. Returns empty if it is a member, knows a leader, and has applied
-     * all entries that it knows to be committed.
+     * Returns the reason why this node is not ready. Returns empty if it is a member, knows a leader, and is at most
+     * one second behind.
      */
     public String notReady() {
         return view.notReady();
@@ -292,6 +331,7 @@ public final class Node implements AutoCloseable {
             closed = true;
         }
         view.found(NodeState.STOPPING);
+        grpcHealth.stop();
         if (thread != null) {
             stopJoining(thread);
         }
@@ -312,9 +352,8 @@ public final class Node implements AutoCloseable {
         if (health != null) {
             health.close();
         }
-        if (nodeMetrics != null) {
-            nodeMetrics.close();
-        }
+        nodeMetrics.close();
+        RatisMetrics.detach(folder.peerId().toString());
         peers.close();
         folder.close();
         terminated.countDown();

@@ -10,9 +10,11 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.LeaderProbe;
 import io.holdfast.server.raft.PeerIds;
+import io.holdfast.server.raft.PeerSet;
 import io.holdfast.server.raft.RaftNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /** State of this node and of its cluster, for clients, operators and other nodes. */
 public final class NodeView implements NodeInfo {
     private static final Logger LOG = LoggerFactory.getLogger(NodeView.class);
-    /** Maximum number of entries that a ready node may be behind. */
-    private static final long LAG = 1_000;
+    /** Maximum staleness of a ready node, unless heartbeats are too rare to confirm it. */
+    private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeConfig config;
     private final DataFolder folder;
@@ -61,19 +63,24 @@ public final class NodeView implements NodeInfo {
         }
     }
 
-    /** Updates the state when the leader has added this node. */
+    /** Updates the state and the data folder when the members have changed. */
     void noteMembership() {
         RaftNode now = raft.get();
-        if (now == null || !now.isMember()) {
+        if (now == null) {
             return;
         }
-        found(NodeState.MEMBER);
-        if (folder.peers().isEmpty()) {
+        PeerSet members = now.peerSet();
+        boolean isMember =
+                !members.isChanging() && members.peers().contains(now.id().toString());
+        if (isMember && !members.peers().equals(folder.peers())) {
             try {
-                folder.joined(folder.cluster(), peers(now));
+                folder.joined(folder.cluster(), members.peers(), members.index());
             } catch (IOException e) {
-                LOG.warn("membership not stored; will retry cause={}", e.toString());
+                LOG.warn("membership not stored cause={}", e.toString());
             }
+        }
+        if (!folder.peers().isEmpty()) {
+            found(NodeState.MEMBER);
         }
     }
 
@@ -86,14 +93,20 @@ public final class NodeView implements NodeInfo {
     @Override
     public Identity identity() {
         RaftNode now = raft.get();
+        PeerSet members = now == null || now.peers().isEmpty() ? folder.peerSet() : now.peerSet();
         Identity.Builder identity = Identity.newBuilder()
                 .setCluster(config.cluster())
                 .setNode(config.self().name())
                 .setIncarnation(folder.incarnation())
                 .setState(state)
-                .setRaftAddress(config.self().raft().toString())
+                .setRaftAddress(config.self().advertised().raft().toString())
+                .setClientAddress(config.self().advertised().client().toString())
+                .setMaxVersion(config.maxVersion())
+                .setRestoredOn(folder.restoredOn())
                 .setDiskLow(disk.isLow())
-                .addAllPeers(now == null ? folder.peers() : peers(now))
+                .addAllPeers(members.peers())
+                .setPeersIndex(members.index())
+                .setPeersChanging(members.isChanging())
                 // must be read last: the folder never contains peers without the id of their cluster
                 .setClusterId(cluster());
         if (now != null) {
@@ -105,13 +118,6 @@ public final class NodeView implements NodeInfo {
     @Override
     public String cluster() {
         return folder.cluster();
-    }
-
-    private static List<String> peers(RaftNode raft) {
-        return raft.peers().stream()
-                .map(peer -> peer.getId().toString())
-                .sorted()
-                .toList();
     }
 
     /** Returns the reason why this node is not ready; empty if it is ready. */
@@ -127,16 +133,18 @@ public final class NodeView implements NodeInfo {
                 "the cluster has a member of this name, but this data folder is empty: run 'bin/holdfast member"
                         + " replace "
                         + config.self().name() + "'";
-            case JOINING -> "waiting until the leader adds this node";
+            case JOINING ->
+                "not a member yet: run 'bin/holdfast member add "
+                        + config.self().name() + "'";
             case STOPPING -> "stopping";
             case MEMBER -> now == null ? "Raft is starting" : notReady(now);
         };
     }
 
-    private static String notReady(RaftNode raft) {
+    private String notReady(RaftNode raft) {
         if (raft.leader() == null) {
             return raft.votes().isRestricted()
-                    ? "no leader is known; the log of this node had a gap after a crash, so it votes only when all"
+                    ? "no leader is known; the log of this node is incomplete after a crash or a restore, so it votes only when all"
                             + " members run"
                     : "no leader is known";
         }
@@ -145,8 +153,9 @@ public final class NodeView implements NodeInfo {
             return "the leader has not reported its commit index yet";
         }
         long behind = committed - raft.info().getLastAppliedIndex();
-        if (raft.kernel() == null || behind > LAG) {
-            return "catching up: " + behind + " entries behind";
+        long limit = Math.max(READY_NANOS, config.raft().electionMin().toNanos());
+        if (raft.kernel() == null || raft.stalenessNanos().orElse(Long.MAX_VALUE) > limit) {
+            return behind > 0 ? "catching up: " + behind + " entries behind" : "no recent contact with a majority";
         }
         return raft.info().isLeader() && !raft.info().isLeaderReady() ? "elected, but not serving yet" : "";
     }
@@ -160,7 +169,7 @@ public final class NodeView implements NodeInfo {
         return config.members().stream()
                 .map(member -> Member.newBuilder()
                         .setNode(member.name())
-                        .setAddress(member.advertisedClient().toString())
+                        .setAddress(member.advertised().client().toString())
                         .build())
                 .toList();
     }

@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.protocol.v1.MemberStatus;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Changes the members and the leader of the Raft group. Only the leader can use it. */
 public final class GroupMembership {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
-    private static final int CHOSEN = 1;
 
     private final RaftNode raft;
 
@@ -39,57 +36,30 @@ public final class GroupMembership {
         change(rest);
     }
 
-    /** Adds a member. Returns when the member has caught up. */
+    /** Adds a member. Ratis replicates to it as a learner, and makes it a voter when it has caught up. */
     public void add(RaftPeer joining) throws IOException {
         List<RaftPeer> all = new ArrayList<>(raft.peers());
         all.add(joining);
         change(all);
     }
 
-    /**
-     * Transfers leadership to a member. Ratis transfers it only to the member with the highest priority, so this method
-     * raises the priority first. The new leader resets it ({@link #resetPriorities}).
-     */
+    /** Transfers leadership to a member. */
     public void transfer(RaftPeerId to, long timeoutMillis) throws IOException {
-        change(raft.peers().stream()
-                .map(peer -> withPriority(peer, peer.getId().equals(to) ? CHOSEN : 0))
-                .toList());
         check(raft.server()
                 .transferLeadership(new TransferLeadershipRequest(
                         raft.clientId(), raft.server().getId(), raft.groupId(), raft.nextCall(), to, timeoutMillis)));
     }
 
-    /** Transfers leadership to the other member with the most committed entries, and returns that member. */
+    /** Transfers leadership to the voter that lags least, and returns that member. */
     public RaftPeerId transferToMostCaughtUp(long timeoutMillis) throws IOException {
-        RaftPeerId self = raft.server().getId();
-        RaftPeerId best = raft.commitIndexes().entrySet().stream()
-                .filter(peer -> !peer.getKey().equals(self))
-                .max(Map.Entry.comparingByValue())
-                .orElseThrow(() -> new IOException("this cluster has no other member"))
-                .getKey();
+        RaftPeerId best = raft.progress().followers().stream()
+                .filter(member -> !member.getLearner())
+                .min(Comparator.comparingLong(MemberStatus::getLagEntries)
+                        .thenComparingLong(MemberStatus::getLastContactMillis))
+                .map(member -> PeerIds.of(member.getNode(), member.getIncarnation()))
+                .orElseThrow(() -> new IOException("this cluster has no other member"));
         transfer(best, timeoutMillis);
         return best;
-    }
-
-    /**
-     * Gives all members the same priority. A member with a higher priority would take over leadership whenever it
-     * returns. Returns false if the change failed; the caller must try again.
-     */
-    public boolean resetPriorities() {
-        if (raft.peers().stream().allMatch(peer -> peer.getPriority() == 0)) {
-            return true;
-        }
-        try {
-            change(raft.peers().stream().map(peer -> withPriority(peer, 0)).toList());
-            return true;
-        } catch (IOException e) {
-            LOG.info("priorities not reset; will retry cause={}", e.toString());
-            return false;
-        }
-    }
-
-    private static RaftPeer withPriority(RaftPeer peer, int priority) {
-        return RaftPeer.newBuilder(peer).setPriority(priority).build();
     }
 
     private void change(List<RaftPeer> members) throws IOException {
@@ -109,7 +79,7 @@ public final class GroupMembership {
     private static void check(RaftClientReply reply) throws IOException {
         if (!reply.isSuccess()) {
             throw new IOException(
-                    "Ratis refused the change:  " + reply.getException().getMessage(), reply.getException());
+                    "Ratis refused the change: " + reply.getException().getMessage(), reply.getException());
         }
     }
 }

@@ -57,8 +57,19 @@ final class GuardedRpc {
             if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
                 guard.sync();
             }
-            return reply;
+            return counted(reply, guard);
         });
+    }
+
+    /**
+     * Makes Ratis count the vote of a node in a restored cluster. Ratis ignores a vote with a last entry of term 0,
+     * because that voter may have lost its disk. It accepts a vote without a last entry.
+     */
+    private static RequestVoteReplyProto counted(RequestVoteReplyProto reply, VoteGuard guard) {
+        boolean isSafe = guard.isRestricted() || reply.getLastEntry().getIndex() > 0;
+        return isSafe && reply.getLastEntry().getTerm() == 0
+                ? reply.toBuilder().clearLastEntry().build()
+                : reply;
     }
 
     /** Returns services that request votes only if the guard allows a vote for this node itself. */

@@ -28,6 +28,11 @@ public final class PeerIds {
         return end < 0 ? id : id.substring(0, end);
     }
 
+    /** Returns the incarnation in a peer id. */
+    public static String incarnation(RaftPeerId id) {
+        return id.toString().substring(id.toString().indexOf(SEPARATOR) + 1);
+    }
+
     /** Returns a peer for the Raft configuration, with the address for clients beside the address for Raft. */
     public static RaftPeer peer(RaftPeerId id, String raftAddress, String clientAddress) {
         return RaftPeer.newBuilder()

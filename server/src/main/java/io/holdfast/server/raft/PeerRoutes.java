@@ -12,10 +12,7 @@ public record PeerRoutes(NodeConfig config) {
 
     /** Returns the peer with the Raft address that this node connects to. */
     public RaftPeer resolve(RaftPeer peer) {
-        return config.members().stream()
-                .filter(member -> member.name().equals(PeerIds.node(peer.getId())))
-                .findFirst()
-                .flatMap(member -> member.advertised().to(config.self().name()))
+        return config.routeTo(PeerIds.node(peer.getId()))
                 .map(route -> RaftPeer.newBuilder(peer)
                         .setAddress(route.raft().toString())
                         .build())

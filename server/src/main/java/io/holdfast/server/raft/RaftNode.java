@@ -7,13 +7,13 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.SnapshotAnswer;
+import io.holdfast.statemachine.StateCursor;
+import io.holdfast.statemachine.store.StoreStatistics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -49,6 +49,7 @@ public final class RaftNode implements AutoCloseable {
     private final ReplicatedState state;
     private final StalenessTracker staleness = new StalenessTracker(System::nanoTime);
     private final RaftServer.Division division;
+    private final MemberProgress progress;
     private final GroupFolder group;
     private final VoteGuard votes;
     private final LogMark mark;
@@ -64,6 +65,7 @@ public final class RaftNode implements AutoCloseable {
         this.server = server;
         this.state = state;
         this.division = server.getDivision(group.id());
+        this.progress = new MemberProgress(division);
         this.group = group;
         this.votes = votes;
         this.mark = mark;
@@ -226,15 +228,24 @@ public final class RaftNode implements AutoCloseable {
         return server.getId();
     }
 
-    /** Returns the last known commit index of each member. */
-    Map<RaftPeerId, Long> commitIndexes() {
-        Map<RaftPeerId, Long> indexes = new LinkedHashMap<>();
-        peers().forEach(peer -> indexes.put(peer.getId(), 0L));
-        division.getCommitInfos().forEach(info -> {
-            RaftPeerId id = RaftPeerId.valueOf(info.getServer().getId());
-            indexes.computeIfPresent(id, (peer, none) -> info.getCommitIndex());
-        });
-        return indexes;
+    /** Returns the tracker of the members' progress. */
+    public MemberProgress progress() {
+        return progress;
+    }
+
+    /** Returns the latest configuration of the group in this node's log. */
+    public PeerSet peerSet() {
+        return PeerSet.of(division.getRaftConf());
+    }
+
+    /** Opens a cursor on the state that this node has applied. The caller closes it. */
+    public StateCursor openCursor() throws IOException {
+        return state.read(live -> live.kernel().openCursor())
+                .orElseThrow(() -> new IOException("this node is installing a snapshot; use another node"));
+    }
+
+    public StoreStatistics storeStatistics() {
+        return state.read(live -> live.store().statistics()).orElse(StoreStatistics.NONE);
     }
 
     /**
@@ -247,7 +258,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Answers a query from the state that this node has applied. Returns null while a snapshot is being installed. */
     public @Nullable SnapshotAnswer answerStale(Query query) {
-        return state.answerStale(query);
+        return state.read(live -> live.kernel().answerStale(query)).orElse(null);
     }
 
     public StateHashService hashes() {
@@ -282,7 +293,7 @@ public final class RaftNode implements AutoCloseable {
         if (info.isLeader()) {
             // The leader confirms entries only after it has applied them, so its state is current until another leader
             // replaces it.
-            return info.isLeaderReady() ? new StalenessTracker.LeaderReport(majoritySilentMillis(), 0) : null;
+            return info.isLeaderReady() ? new StalenessTracker.LeaderReport(progress.majoritySilentMillis(), 0) : null;
         }
         if (!info.isFollower() || info.getLeaderId() == null) {
             return null;
@@ -291,19 +302,6 @@ public final class RaftNode implements AutoCloseable {
         long silent = leaderSilentMillis();
         long committed = leadersCommit();
         return committed < 0 ? null : new StalenessTracker.LeaderReport(silent, committed);
-    }
-
-    /** Returns the milliseconds since the leader last received messages from a majority. */
-    private long majoritySilentMillis() {
-        int others = peers().size() / 2;
-        return others == 0
-                ? 0
-                : division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                        .mapToLong(RaftProtos.ServerRpcProto::getLastRpcElapsedTimeMs)
-                        .sorted()
-                        .skip(others - 1)
-                        .findFirst()
-                        .orElse(Long.MAX_VALUE);
     }
 
     public long bytesSinceSnapshot() {
@@ -329,6 +327,7 @@ public final class RaftNode implements AutoCloseable {
     /** Updates the state of the followers. Housekeeping calls this method periodically. */
     public void watchFollowers() {
         state.followers().tick(division.getRaftLog().getNextIndex() - 1);
+        progress.tick();
     }
 
     /** Deletes the folders of failed snapshot installations. Housekeeping calls it periodically. */

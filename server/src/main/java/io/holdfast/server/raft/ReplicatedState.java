@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
-import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.metrics.ApplyMetrics;
 import io.holdfast.statemachine.Kernel;
-import io.holdfast.statemachine.SnapshotAnswer;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.LogEntryParser;
@@ -17,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -75,7 +74,7 @@ final class ReplicatedState extends BaseStateMachine {
     /** Reason why the last attempt to take a snapshot failed; empty if it succeeded. */
     private volatile String snapshotFailure = "";
 
-    private record Live(Store store, Kernel kernel) {}
+    record Live(Store store, Kernel kernel) {}
 
     /** @param stateHashes maximum number of hashes of the state that are computed at the same time */
     ReplicatedState(
@@ -126,6 +125,7 @@ final class ReplicatedState extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
         getLifeCycle().startAndTransition(() -> {
+            Seed.plant(liveFolder.resolveSibling(Seed.FOLDER), storage);
             snapshots.init(storage);
             load();
         });
@@ -288,6 +288,7 @@ final class ReplicatedState extends BaseStateMachine {
                 // space again later. DiskGuard stops the node before the log fills the disk. If the store is damaged or
                 // read-only, the next entry fails, and that stops the node.
                 snapshotFailure = String.valueOf(e.getMessage());
+                metrics.snapshots().failed();
                 LOG.error("snapshot failed; keeping the log, will retry", e);
                 return NO_SNAPSHOT;
             } catch (RuntimeException e) {
@@ -309,6 +310,7 @@ final class ReplicatedState extends BaseStateMachine {
         });
         bytesSinceSnapshot.addAndGet(-bytes);
         snapshotFailure = "";
+        metrics.snapshots().taken(System.nanoTime() - began);
         LOG.info("snapshot taken entry={} millis={}", at, (System.nanoTime() - began) / 1_000_000);
         return at.getIndex();
     }
@@ -338,16 +340,11 @@ final class ReplicatedState extends BaseStateMachine {
         }
     }
 
-    /**
-     * Answers a query from the state that this node has applied. Returns null while a snapshot is being installed. Any
-     * thread may call it.
-     */
-    @Nullable
-    SnapshotAnswer answerStale(Query query) {
+    /** Reads the state while it stays open. Returns empty while a snapshot is being installed. Safe for any thread. */
+    <T> Optional<T> read(Function<Live, T> reader) {
         storeLock.readLock().lock();
         try {
-            Live now = live;
-            return now == null ? null : now.kernel().answerStale(query);
+            return Optional.ofNullable(live).map(reader);
         } finally {
             storeLock.readLock().unlock();
         }

@@ -211,7 +211,11 @@ final class SnapshotFolder implements StateMachineStorage {
     }
 
     private Path path(TermIndex at) {
-        return folder().resolve("snapshot_" + at.getTerm() + "_" + at.getIndex());
+        return folder().resolve(name(at));
+    }
+
+    static String name(TermIndex at) {
+        return "snapshot_" + at.getTerm() + "_" + at.getIndex();
     }
 
     private Path folder() {

@@ -32,7 +32,7 @@ public final class VoteGuard {
     }
 
     /** Restricts the votes of the node from its next start on. The restriction is durable. */
-    static void restrict(Path dataFolder) throws IOException {
+    public static void restrict(Path dataFolder) throws IOException {
         Path marker = dataFolder.resolve(FILE);
         if (!Files.exists(marker)) {
             Files.createFile(marker);

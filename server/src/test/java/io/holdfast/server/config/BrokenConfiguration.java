@@ -34,7 +34,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
      * lines.
      */
     private static final String MISTAKES = """
-            cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, sessions, limits, raft, snapshots, disk
+            cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, sessions, limits, raft, snapshots, disk, max-version, metrics, logging
             cluster: test       ~                       ~ FILE: the key 'cluster' is missing
             cluster: test       ~ cluster:              ~ FILE:1: cluster: must be a single value, but is nothing
             cluster: test       ~ cluster: a b          ~ FILE:1: cluster: 'a b' is not a valid name; use 1 to 64 letters, digits, '-' and '_'
@@ -52,7 +52,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
             n1:                 ~ n 1:                  ~ FILE:3: nodes.n 1: 'n 1' is not a valid name for a node; use 1 to 64 letters, digits, '-' and '_'
             n2:                 ~ n1:                   ~ FILE:4: nodes.n1: is set twice, first in line 3; keep one
             n1:                 ~ n1: 127.0.0.1:4501\\n  n4: ~ FILE:3: nodes.n1: must be a group of keys, but is '127.0.0.1:4501'
-            client:             ~ klient:               ~ FILE:3: nodes.n1.klient: unknown key; the known keys are client, raft, http, data, advertised
+            client:             ~ klient:               ~ FILE:3: nodes.n1.klient: unknown key; the known keys are client, raft, http, data, routes
             client: 127.0.0.1:4501, ~                   ~ FILE:3: nodes.n1: the key 'client' is missing
             127.0.0.1:4501      ~ 127.0.0.1             ~ FILE:3: nodes.n1.client: '127.0.0.1' is not an address; write host:port, for example 127.0.0.1:4501
             127.0.0.1:4501      ~ 4501                  ~ FILE:3: nodes.n1.client: '4501' is not an address; write host:port, for example 127.0.0.1:4501
@@ -61,7 +61,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
             127.0.0.1:4501      ~ my_node:4501          ~ FILE:3: nodes.n1.client: 'my_node:4501' has an underscore, which is not allowed in host names; use another name, or the IP address
             127.0.0.1:4501      ~ 127.0.0.1:0           ~ FILE:3: nodes.n1.client: the port of '127.0.0.1:0' is out of range; use 1 to 65535
             127.0.0.1:4501      ~ 127.0.0.1:65536       ~ FILE:3: nodes.n1.client: the port of '127.0.0.1:65536' is out of range; use 1 to 65535
-            127.0.0.1:4501      ~ 0.0.0.0:4501          ~ FILE:3: nodes.n1.client: '0.0.0.0:4501' is not an address that others can connect to; write the address that clients and the other nodes use for this node
+            127.0.0.1:4501      ~ 0.0.0.0:4501          ~ FILE:3: nodes.n1.client: '0.0.0.0:4501' is not an address that others can connect to; write {listen: '0.0.0.0:4501', advertise: HOST:PORT}
             127.0.0.1:4501      ~ 127.0.0.1:4703        ~ FILE:5: nodes.n3.http: 127.0.0.1:4703 is already used by nodes.n1.client; each needs its own
             127.0.0.1:4501      ~ localhost:4601        ~ FILE:3: nodes.n1.raft: 127.0.0.1:4601 is already used by nodes.n1.client; each needs its own
             ../data/n2          ~ ../x/../data/n1       ~ FILE:4: nodes.n2.data: FOLDER_PARENT/data/n1 is already used by nodes.n1.data; each needs its own
@@ -69,7 +69,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
             127.0.0.1:4501      ~ 192.0.2.1:4501        ~ FILE:3: nodes.n1.client: 192.0.2.1:4501 accepts connections from other machines, and this release has no TLS; use a loopback address, or write 'insecure: true' if you trust the network
             127.0.0.1:4701      ~ 192.0.2.1:4701        ~ FILE:3: nodes.n1.http: 192.0.2.1:4701 accepts connections from other machines, and this release has no TLS; use a loopback address, or write 'insecure: true' if you trust the network
             127.0.0.1:4601      ~ no.such.host.invalid:1 ~ FILE:3: nodes.n1.raft: the host 'no.such.host.invalid' cannot be resolved to an address
-                                ~ insecure: yes         ~ FILE:6: insecure: 'yes' is not true or false
+                                ~ insecure: yes         ~ FILE:6: insecure: 'yes' is not a flag; write true or false
 
                                 ~ sessions: 10s         ~ FILE:6: sessions: must be a group of keys, but is '10s'
                                 ~ sessions: {tll: 10s}  ~ FILE:6: sessions.tll: unknown key; the known keys are ttl, min-ttl, max-ttl, grace

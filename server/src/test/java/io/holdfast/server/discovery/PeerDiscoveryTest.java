@@ -44,7 +44,7 @@ class PeerDiscoveryTest {
             @Override
             public void preVote(PreVoteRequest request, StreamObserver<PreVoteResponse> caller) {}
         });
-        peers = new PeerDiscovery(configs.node("n1"), () -> "");
+        peers = new PeerDiscovery(configs.node("n1"), () -> "", List::of);
     }
 
     private void answer(Configs configs, String node, boolean isGranted) throws IOException {

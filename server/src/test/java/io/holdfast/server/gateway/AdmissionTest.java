@@ -12,6 +12,7 @@ import static io.holdfast.server.fixture.Requests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ArrayAddAndGet;
 import io.holdfast.protocol.v1.ArrayCommand;
@@ -79,8 +80,11 @@ class AdmissionTest {
 
     private boolean diskIsLow;
     private final List<String> refusedBounds = new ArrayList<>();
-    private final Admission admission =
-            new Admission(LIMIT, () -> diskIsLow ? Optional.of("n2") : Optional.empty(), refusedBounds::add);
+    private final Admission admission = new Admission(
+            LIMIT,
+            () -> diskIsLow ? Optional.of("n2") : Optional.empty(),
+            refusedBounds::add,
+            new VersionGate(() -> ClusterVersions.LATEST));
 
     @Test
     void value_atTheLimit_isAdmitted() {
@@ -155,7 +159,8 @@ class AdmissionTest {
         most.getListBuilder().addAllElements(Collections.nCopies(Limits.VALUE_PARTS, SMALL));
         Value.Builder around = Value.newBuilder();
         around.getMapBuilder().addEntriesBuilder().setKey(SMALL).setValue(most);
-        Admission large = new Admission(Limits.VALUE_BYTES, Optional::empty, bound -> {});
+        Admission large = new Admission(
+                Limits.VALUE_BYTES, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST));
         Command.Builder command = command();
 
         command.getListBuilder().getExtendBuilder().addValues(most);

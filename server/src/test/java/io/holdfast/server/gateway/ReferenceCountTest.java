@@ -5,6 +5,7 @@ import static io.holdfast.server.fixture.Requests.integer;
 import static io.holdfast.server.fixture.Requests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DictCommand;
@@ -43,7 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReferenceCountTest {
     private static final int MOST = Limits.REFERENCES_PER_COMMAND;
 
-    private final Admission admission = new Admission(Limits.VALUE_BYTES, Optional::empty, bound -> {});
+    private final Admission admission = new Admission(
+            Limits.VALUE_BYTES, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST));
 
     /** Command of one kind that stores the given values. */
     private record Storing(String name, Function<List<Value>, Command> command) {

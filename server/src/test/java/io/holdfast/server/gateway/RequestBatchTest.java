@@ -4,6 +4,7 @@ package io.holdfast.server.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.ServerFrame;
@@ -48,7 +49,7 @@ class RequestBatchTest {
         batch.add(new GatewayRequest.Append(mark(), 1));
         long applied = kernel.appliedIndex();
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(kernel.appliedIndex()).isEqualTo(applied + 1);
         ServerFrame last = client.frames.get(client.frames.size() - 1);
@@ -67,7 +68,7 @@ class RequestBatchTest {
         }));
         batch.add(new GatewayRequest.StateRead(context -> seen.complete(context.revision())));
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(seen).isCompleted();
     }
@@ -82,7 +83,7 @@ class RequestBatchTest {
         }));
         batch.add(new GatewayRequest.CommitCallback(() -> confirmed.complete(kernel.appliedIndex())));
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(confirmed).isCompletedWithValue(applied);
     }
@@ -93,7 +94,7 @@ class RequestBatchTest {
         batch.add(new GatewayRequest.StateRead(context -> {
             throw new StoreException("the disk is gone", new IllegalStateException());
         }));
-        LogBatch appended = batch.toBatch();
+        LogBatch appended = batch.toBatch(ClusterVersions.LATEST);
 
         assertThatThrownBy(() -> leader.apply(appended)).isInstanceOf(StoreException.class);
     }
@@ -108,7 +109,7 @@ class RequestBatchTest {
         batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
         batch.add(new GatewayRequest.QueryRequest(Requests.value(8, 1), other, 1));
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(otherClient.frames).anyMatch(ServerFrame::hasResults);
         assertThat(gateway.connections()).isEqualTo(1);
@@ -120,7 +121,7 @@ class RequestBatchTest {
         RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
         batch.add(new GatewayRequest.GarbageCollection(open(), null)); // fails, because there is no future
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         Eventually.eventually("the client is referred to the leader", Duration.ofSeconds(10), () -> client.completed);
         assertThat(client.frames.get(client.frames.size() - 1).hasNotLeader()).isTrue();
@@ -137,7 +138,7 @@ class RequestBatchTest {
         batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
         batch.add(new GatewayRequest.QueryRequest(Requests.value(8, 1), other, 1));
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(client.completed).isTrue();
         assertThat(otherClient.frames).anyMatch(ServerFrame::hasResults);
@@ -151,7 +152,7 @@ class RequestBatchTest {
         client.broken = new OutOfMemoryError("Java heap space");
         RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
         batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
-        LogBatch appended = batch.toBatch();
+        LogBatch appended = batch.toBatch(ClusterVersions.LATEST);
 
         assertThatThrownBy(() -> leader.apply(appended)).isInstanceOf(OutOfMemoryError.class);
     }
@@ -161,7 +162,7 @@ class RequestBatchTest {
         SessionStream stream = leader.greet(client);
         RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
         batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
-        LogBatch appended = batch.toBatch();
+        LogBatch appended = batch.toBatch(ClusterVersions.LATEST);
         gateway.delivery.failed(); // as after a failed batch: earlier commands may be missing
 
         assertThat(leader.apply(appended)).isCompleted();
@@ -178,12 +179,15 @@ class RequestBatchTest {
         for (int i = 0; i < 400; i++) {
             batch.add(new GatewayRequest.Append(open(), 1));
         }
-        LogBatch appended = batch.toBatch();
+        LogBatch appended = batch.toBatch(ClusterVersions.LATEST);
         assertThat(appended.entry().getWork()).isEqualTo(EntryPace.MOST_UNITS);
 
         assertThat(leader.apply(appended)).isCompleted();
 
-        int next = new RequestBatch(slow, gateway.delivery).toBatch().entry().getWork();
+        int next = new RequestBatch(slow, gateway.delivery)
+                .toBatch(ClusterVersions.LATEST)
+                .entry()
+                .getWork();
         assertThat(next).isEqualTo(pace.units()).isLessThan(EntryPace.MOST_UNITS);
     }
 
@@ -197,7 +201,7 @@ class RequestBatchTest {
         }
         batch.add(new GatewayRequest.StateRead(context -> now.addAndGet(60_000_000_000L)));
 
-        assertThat(leader.apply(batch.toBatch())).isCompleted();
+        assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(pace.units()).isEqualTo(EntryPace.MOST_UNITS);
     }

@@ -5,6 +5,7 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
@@ -74,7 +75,7 @@ class SessionHandshakeTest {
 
         works.add(opening(stream));
 
-        assertThat(works.toBatch().entry().getItemsList()).isEmpty();
+        assertThat(works.toBatch(ClusterVersions.LATEST).entry().getItemsList()).isEmpty();
     }
 
     @Test
@@ -82,7 +83,7 @@ class SessionHandshakeTest {
         SessionStream stream = connected();
         RequestBatch works = new RequestBatch(serving, gateway.delivery);
         works.add(opening(stream));
-        LogBatch batch = works.toBatch();
+        LogBatch batch = works.toBatch(ClusterVersions.LATEST);
         abandon(stream);
 
         leader.apply(batch).join();

@@ -4,6 +4,7 @@ package io.holdfast.server.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.UnknownFields;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.EventCommand;
@@ -13,7 +14,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UnknownFieldTest {
-    private final Admission admission = new Admission(1_000, Optional::empty, bound -> {});
+    private final Admission admission =
+            new Admission(1_000, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST));
 
     /** A node stops at an unknown field in the log, so a client must not be able to write one. */
     @Test

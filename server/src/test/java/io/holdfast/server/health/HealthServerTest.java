@@ -33,7 +33,7 @@ class HealthServerTest {
 
     @BeforeEach
     void open() throws IOException {
-        server = new HealthServer(address, () -> notReady, metrics);
+        server = new HealthServer(address, () -> notReady, metrics::scrape);
     }
 
     @AfterEach
@@ -108,6 +108,7 @@ class HealthServerTest {
 
     @Test
     void portInUse_isReported() {
-        assertThatThrownBy(() -> new HealthServer(address, () -> "", metrics)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> new HealthServer(address, () -> "", metrics::scrape))
+                .isInstanceOf(IOException.class);
     }
 }

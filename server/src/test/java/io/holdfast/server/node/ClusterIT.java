@@ -20,7 +20,6 @@ import io.holdfast.protocol.v1.StaleReadRequest;
 import io.holdfast.protocol.v1.TransferLeadershipRequest;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.LocalCluster;
-import io.holdfast.server.fixture.RaftConfiguration;
 import io.holdfast.server.fixture.RawStream;
 import io.holdfast.server.fixture.Tally;
 import java.nio.file.Path;
@@ -197,12 +196,6 @@ class ClusterIT {
         }
 
         tallies.forEach(Tally::close);
-        String leader = cluster.leader();
-        eventually(
-                "priorities are level",
-                Duration.ofSeconds(10),
-                () -> RaftConfiguration.priorities(cluster, leader).values().stream()
-                        .allMatch(priority -> priority == 0));
         cluster.requireEqualHashes();
     }
 
@@ -278,14 +271,10 @@ class ClusterIT {
         cluster.requireEqualHashes();
     }
 
-    /** Repeats the request. It succeeds or is refused; either way it changes nothing. */
+    /** Repeats the request, which changes nothing. */
     private void replaceAgain(ReplaceMemberRequest replace, String peer) {
-        try {
-            assertThat(cluster.admin(cluster.leader()).replaceMember(replace).getAddedPeer())
-                    .isEqualTo(peer);
-        } catch (StatusRuntimeException e) {
-            assertThat(e).hasMessageContaining("has its data, so it need not be replaced");
-        }
+        assertThat(cluster.admin(cluster.leader()).replaceMember(replace))
+                .isEqualTo(MemberReplaced.newBuilder().setAddedPeer(peer).build());
     }
 
     @Test

@@ -51,7 +51,7 @@ class DataFolderTest {
         String incarnation;
         try (DataFolder opened = DataFolder.open(config)) {
             incarnation = opened.incarnation();
-            opened.joined("5f3a", PEERS);
+            opened.joined("5f3a", PEERS, 0);
         }
 
         try (DataFolder again = DataFolder.open(config)) {
@@ -64,7 +64,7 @@ class DataFolderTest {
     @Test
     void folder_ofAnEarlierRelease_isOfAClusterWithoutAnId() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS);
+            opened.joined("5f3a", PEERS, 0);
         }
         Path identity = data.resolve("identity.properties");
         Files.write(
@@ -163,7 +163,7 @@ class DataFolderTest {
     @Test
     void member_withoutItsLog_isRefused_withInstructions() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS);
+            opened.joined("5f3a", PEERS, 0);
         }
         FileTrees.delete(data.resolve("raft"));
 
@@ -176,7 +176,7 @@ class DataFolderTest {
     @Test
     void member_whoseFolderHasOnlyItsIdentity_isRefused() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS);
+            opened.joined("5f3a", PEERS, 0);
         }
         Files.delete(data.resolve("log-mark"));
 
@@ -207,7 +207,7 @@ class DataFolderTest {
     @Test
     void member_thatWasKilledBeforeRaftStarted_isTaken() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS);
+            opened.joined("5f3a", PEERS, 0);
         }
 
         try (DataFolder again = DataFolder.open(config)) {

@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.PreVoteRequest;
+import io.holdfast.protocol.v1.RemoveMemberRequest;
 import io.holdfast.protocol.v1.ReplaceMemberRequest;
 import io.holdfast.protocol.v1.StaleReadRequest;
 import io.holdfast.protocol.v1.TransferLeadershipRequest;
@@ -22,6 +23,7 @@ import io.holdfast.server.fixture.RawStream;
 import io.holdfast.server.raft.PeerIds;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,16 +97,16 @@ class FollowerIT {
     }
 
     @Test
-    void leader_thatIsToReplaceItself_refuses_andSoDoesAnUnknownName() {
+    void leader_doesNotRemoveItself_andReplacesNoUnknownName() {
         assertThatThrownBy(() -> cluster.admin(cluster.leader())
-                        .replaceMember(ReplaceMemberRequest.newBuilder()
+                        .removeMember(RemoveMemberRequest.newBuilder()
                                 .setNode(cluster.leader())
                                 .build()))
-                .hasMessageContaining("the leader cannot replace itself; transfer leadership first");
+                .hasMessageContaining("the leader cannot remove itself; transfer leadership first");
         assertThatThrownBy(() -> cluster.admin(cluster.leader())
                         .replaceMember(
                                 ReplaceMemberRequest.newBuilder().setNode("n9").build()))
-                .hasMessageContaining("the configuration has no node n9");
+                .hasMessageContaining("there is no member n9");
     }
 
     @Test
@@ -121,11 +123,12 @@ class FollowerIT {
 
     @Test
     void healthyNode_isNotReplaced() {
-        assertThatThrownBy(() -> cluster.admin(cluster.leader())
-                        .replaceMember(ReplaceMemberRequest.newBuilder()
-                                .setNode(cluster.follower())
-                                .build()))
-                .hasMessageContaining("has its data, so it need not be replaced");
+        for (String node : List.of(cluster.leader(), cluster.follower())) {
+            ReplaceMemberRequest request =
+                    ReplaceMemberRequest.newBuilder().setNode(node).build();
+            assertThat(cluster.admin(cluster.leader()).replaceMember(request).getRemovedPeer())
+                    .isEmpty();
+        }
         cluster.requireEqualHashes();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.fixture.Configs;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +26,7 @@ class MembershipCheckTest {
     void join() throws Exception {
         folder = DataFolder.open(Configs.of("blue", parent, 3).node("n1"));
         self = folder.peerId().toString();
-        folder.joined("own", List.of(self, "n2~2", "n3~3"));
+        folder.joined("own", List.of(self, "n2~2", "n3~3"), 0);
     }
 
     @AfterEach
@@ -78,6 +79,26 @@ class MembershipCheckTest {
     @Test
     void nodesOfAnEarlierRelease_giveNoId_andAreTrusted() {
         assertThat(problem(member("n2", "", self, "n2~2", "n3~3"), member("n3", "", self, "n2~2", "n3~3")))
+                .isEmpty();
+    }
+
+    @Test
+    void removal_isConcludedOnlyFromANewerAndSettledList() throws IOException {
+        folder.joined("own", List.of(self, "n2~2", "n3~3"), 50);
+        Identity.Builder without = member("n2", "own", "n2~2", "n3~3").toBuilder();
+
+        assertThat(problem(without.setPeersIndex(49).build()))
+                .as("before it was added")
+                .isEmpty();
+        assertThat(problem(without.setPeersIndex(60).build())).startsWith("this node was removed from the cluster");
+        assertThat(problem(without.setPeersChanging(true).build()))
+                .as("the removal can still fail")
+                .isEmpty();
+    }
+
+    @Test
+    void majority_isThatOfTheMembers_afterTheClusterHasGrown() {
+        assertThat(new MembershipCheck(folder, 1, () -> List.of(member("n2", "other", "n2~0"))).problem())
                 .isEmpty();
     }
 }

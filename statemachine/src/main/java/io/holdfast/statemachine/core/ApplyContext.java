@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Guard;
@@ -77,6 +78,17 @@ public final class ApplyContext {
         rows.upsert(Tables.META, Tables.META.key(), meta.build());
         rows.commit();
         return result;
+    }
+
+    /** Raises the cluster version to that of the entry. The version never decreases. */
+    void raiseVersion(int entryVersion) {
+        meta.setVersion(Math.max(meta.getVersion(), entryVersion));
+        rows.setVersion(version());
+    }
+
+    /** Returns the cluster version. A rule that a version adds or changes applies only from that version on. */
+    public int version() {
+        return ClusterVersions.of(meta.getVersion());
     }
 
     /** Returns the index of the entry. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Command;
@@ -19,6 +20,7 @@ import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
 import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.UnsupportedTableException;
 import io.holdfast.statemachine.store.View;
 
 /**
@@ -44,6 +46,11 @@ public final class EntryApplier {
         this.context = new ApplyContext(rows, kinds);
         this.backlog = new Backlog(context, this::apply);
         this.meta = meta(rows);
+        if (meta.getVersion() > ClusterVersions.LATEST) {
+            throw new IllegalStateException(
+                    "the state has version " + meta.getVersion() + ", but this release supports versions up to "
+                            + ClusterVersions.LATEST + ". Use the release that wrote it, or a later one.");
+        }
     }
 
     /** Returns the row that describes how far the state of a view is. */
@@ -89,6 +96,7 @@ public final class EntryApplier {
         rows.forgetWorkSince(0); // the leader reads rows between entries, for its gateway
         long now = Math.max(meta.getLogTime(), entry.getTimeNanos());
         context.begin(index, term, now, meta, new WorkBudget(entry.getWork()));
+        context.raiseVersion(entry.getVersion());
         context.limitWork(context.budget().timers());
         fireTimers();
         context.deferred().resume();
@@ -165,7 +173,7 @@ public final class EntryApplier {
             throw e;
         } catch (RuntimeException e) {
             context.undo(savepoint, "command " + context.sequence() + " of " + context.session(), e);
-            return context.fault();
+            return e instanceof UnsupportedTableException ? CommandOutcome.unsupported() : context.fault();
         }
     }
 

@@ -4,6 +4,7 @@ package io.holdfast.statemachine.core;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.UnknownFields;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
@@ -35,8 +36,11 @@ public final class LogEntryParser {
         return entry;
     }
 
-    /** Checks that this version knows the type of each item. */
+    /** Checks that this version knows the format of the entry and the type of each item. */
     static void checkItems(long index, LogEntry entry) {
+        if (entry.getVersion() > ClusterVersions.LATEST) {
+            throw unknown(index, "a format (" + entry.getVersion() + ")");
+        }
         for (LogItem item : entry.getItemsList()) {
             if (item.getItemCase() == LogItem.ItemCase.ITEM_NOT_SET) {
                 throw unknownItem(index);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -275,6 +276,9 @@ final class QueueEditor {
         if (row.getState() == State.CLOSED) {
             drop(item);
         } else if (row.getMaxDeliveries() > 0 && item.getDeliveries() >= row.getMaxDeliveries()) {
+            if (context.version() >= ClusterVersions.DEAD_LETTER_COUNTS) {
+                row.setDeadLetters(row.getDeadLetters() + 1);
+            }
             moveToDeadLetter(item.getValue());
             drop(item);
         } else {

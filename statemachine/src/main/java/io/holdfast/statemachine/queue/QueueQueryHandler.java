@@ -71,6 +71,9 @@ final class QueueQueryHandler {
                 .setGetters(WaiterQueues.inspect(context, object, queue.getGetters()))
                 .setPutters(WaiterQueues.inspect(context, object, queue.getPutters()))
                 .setJoiners(WaiterQueues.inspect(context, object, queue.getJoiners()));
+        if (queue.getDeadLetters() > 0) {
+            state.setDeadLetters(queue.getDeadLetters());
+        }
         Key consumers = Tables.QUEUE_CONSUMERS.key(object.value());
         // An unreachable queue has no consumers any more, even if later entries have not removed all their rows yet.
         int limit = queue.getCondemned() ? 0 : Limits.INSPECTED_WAITERS;

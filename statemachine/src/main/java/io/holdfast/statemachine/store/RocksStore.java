@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -198,6 +199,21 @@ public final class RocksStore implements Store {
             return written.get(key);
         } catch (RocksDBException e) {
             throw new StoreException("cannot read the checkpoint in " + checkpoint + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public StoreStatistics statistics() {
+        try {
+            Map<String, String> stalls = db.getMapProperty("rocksdb.cf-write-stall-stats");
+            return new StoreStatistics(
+                    db.getLongProperty("rocksdb.total-sst-files-size")
+                            + db.getLongProperty("rocksdb.total-blob-file-size"),
+                    db.getLongProperty("rocksdb.size-all-mem-tables") + db.getLongProperty("rocksdb.block-cache-usage"),
+                    db.getLongProperty("rocksdb.estimate-pending-compaction-bytes"),
+                    Long.parseLong(stalls.get("total-delays")) + Long.parseLong(stalls.get("total-stops")));
+        } catch (RocksDBException e) {
+            throw new StoreException("cannot read the statistics of the store: " + e.getMessage(), e);
         }
     }
 

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ClusterVersions;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -31,12 +32,18 @@ public final class Rows implements View {
     private final RowCache cache = new RowCache(CACHE_BYTES);
     private final Changes changes = new Changes();
     private final List<Undo> undo = new ArrayList<>();
+    private int version = ClusterVersions.FIRST;
     private long work;
 
     private record Undo(Key key, Changes.@Nullable Change before) {}
 
     public Rows(Store store) {
         this.store = store;
+    }
+
+    /** Sets the cluster version. Tables of later versions cannot be written. */
+    public void setVersion(int clusterVersion) {
+        version = clusterVersion;
     }
 
     /**
@@ -169,13 +176,13 @@ public final class Rows implements View {
         if (get(table, key) != null) {
             throw new IllegalStateException("the table " + table + " already has a row " + key);
         }
-        change(key, row);
+        write(table, key, row);
     }
 
     /** Replaces an existing row. */
     public <R extends MessageLite> void update(Table<R> table, Key key, R row) {
         require(table, key);
-        change(key, row);
+        write(table, key, row);
     }
 
     /**
@@ -183,7 +190,7 @@ public final class Rows implements View {
      * rows whose keys are new, and for rows that were read before.
      */
     public <R extends MessageLite> void upsert(Table<R> table, Key key, R row) {
-        change(key, row);
+        write(table, key, row);
     }
 
     /** Removes an existing row. */
@@ -241,6 +248,13 @@ public final class Rows implements View {
         byte[] bytes = row.toByteArray();
         cache.put(key, row, RowWeight.of(row, bytes.length));
         return new Store.Change(key.bytes(), bytes);
+    }
+
+    private void write(Table<?> table, Key key, MessageLite row) {
+        if (table.since() > version) {
+            throw new UnsupportedTableException(table, version);
+        }
+        change(key, row);
     }
 
     private void change(Key key, @Nullable MessageLite row) {

@@ -30,4 +30,9 @@ public interface Store extends StoreReader {
 
     /** Returns a row of a checkpoint that this store has written; null if there is none. Any thread may call this. */
     byte @Nullable [] read(Path checkpoint, byte[] key);
+
+    /** Returns the sizes and stalls of this store, for metrics. Any thread may call this. */
+    default StoreStatistics statistics() {
+        return StoreStatistics.NONE;
+    }
 }

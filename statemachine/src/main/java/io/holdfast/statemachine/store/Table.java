@@ -4,6 +4,7 @@ package io.holdfast.statemachine.store;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.holdfast.protocol.ClusterVersions;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,8 +16,15 @@ public final class Table<R extends MessageLite> {
     private final String name;
     private final byte prefix;
     private final Parser<R> parser;
+    private final int since;
 
     Table(int prefix, String name, Parser<R> parser) {
+        this(prefix, name, parser, ClusterVersions.FIRST);
+    }
+
+    /** Creates a table that exists from a cluster version on. */
+    Table(int prefix, String name, Parser<R> parser, int since) {
+        this.since = since;
         this.prefix = (byte) prefix;
         this.name = name;
         this.parser = parser;
@@ -24,6 +32,10 @@ public final class Table<R extends MessageLite> {
 
     public String name() {
         return name;
+    }
+
+    int since() {
+        return since;
     }
 
     byte prefix() {

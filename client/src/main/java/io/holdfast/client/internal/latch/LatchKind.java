@@ -21,6 +21,7 @@ public final class LatchKind implements KindDescriptor<LatchInfo> {
     public LatchInfo info(ObjectIdentity object, Inspection inspection) {
         return new LatchInfo(
                 object,
+                inspection.getParameters().getLatch().getCount(),
                 inspection.getLatch().getCount(),
                 Inspections.waiters(inspection.getLatch().getWaiters()));
     }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
+import com.google.protobuf.MessageOrBuilder;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Request;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -82,6 +84,11 @@ public final class PendingRequest extends CompletableFuture<Completion> implemen
     /** Creates a query of a cursor. */
     public static PendingRequest cursorQuery(Query.Builder query) {
         return new PendingRequest(Sort.CURSOR_QUERY, null, query);
+    }
+
+    /** Returns the command or the query. */
+    MessageOrBuilder content() {
+        return command != null ? command : Objects.requireNonNull(query);
     }
 
     Sort sort() {

@@ -4,6 +4,7 @@ package io.holdfast.client.internal.session;
 import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.concurrent.StackSpace;
+import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.protocol.v1.Cancel;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Result;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private final LongSupplier nanoTime;
     private final int maxQueued;
+    private final Observers observers;
     private final @Nullable SessionKey lost;
     private final Outbox outbox = new Outbox();
     private final InFlight inFlight = new InFlight();
@@ -37,11 +39,12 @@ public final class Session {
     private volatile @Nullable Supplier<RuntimeException> refusal;
 
     /** Creates the first session of a client. */
-    Session(LongSupplier nanoTime, int maxQueued) {
-        this(nanoTime, maxQueued, null);
+    Session(LongSupplier nanoTime, int maxQueued, Observers observers) {
+        this(nanoTime, maxQueued, observers, null);
     }
 
-    private Session(LongSupplier nanoTime, int maxQueued, @Nullable SessionKey lost) {
+    private Session(LongSupplier nanoTime, int maxQueued, Observers observers, @Nullable SessionKey lost) {
+        this.observers = observers;
         this.nanoTime = nanoTime;
         this.maxQueued = maxQueued;
         this.lost = lost;
@@ -50,7 +53,7 @@ public final class Session {
     /** Returns the session that replaces this lost one. It has the same limits until it is open. */
     Session next() {
         SessionKey current = key;
-        Session next = new Session(nanoTime, maxQueued, current == null ? lost : current);
+        Session next = new Session(nanoTime, maxQueued, observers, current == null ? lost : current);
         next.limits = limits;
         return next;
     }
@@ -231,6 +234,7 @@ public final class Session {
     }
 
     private void enqueue(PendingRequest pending, boolean bounded, boolean hasStack) {
+        ObservedRequests.begin(observers, pending);
         Supplier<RuntimeException> refused = refusal;
         if (refused != null) {
             pending.complete(new Completion.Failed(refused));

@@ -53,9 +53,9 @@ public final class SessionKeeper implements AutoCloseable {
     public SessionKeeper(SessionOptions options, Channels channels, SessionStateNotifier notifier) {
         this.options = options;
         this.notifier = notifier;
-        this.thread = new SessionThread("holdfast-session-" + options.clientName());
+        this.thread = new SessionThread("holdfast-session-" + options.clientName(), this::failConnect);
         this.addresses = options.addresses();
-        this.session = new Session(options.nanoTime(), options.maxQueued());
+        this.session = new Session(options.nanoTime(), options.maxQueued(), options.observers());
         Connection.Events events = new SessionEvents(this, thread, channels);
         this.attempts = new ConnectAttempts(options.addresses(), options.nanoTime());
         this.search = new LeaderSearch(this, options, channels, events, attempts);
@@ -80,6 +80,12 @@ public final class SessionKeeper implements AutoCloseable {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         }
+    }
+
+    /** Ends the first connection attempt at once. A missing class, for example, would fail each further attempt too. */
+    private void failConnect(Throwable cause) {
+        firstOpened.completeExceptionally(new IllegalStateException(
+                "The client failed while it connected: " + cause + ". Nothing was sent.", cause));
     }
 
     /** Returns the session for new calls. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
+import io.holdfast.client.internal.transport.Observers;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -23,7 +24,8 @@ public record SessionOptions(
         Duration ttl,
         Duration connectTimeout,
         int maxQueued,
-        LongSupplier nanoTime) {
+        LongSupplier nanoTime,
+        Observers observers) {
     public SessionOptions {
         addresses = List.copyOf(addresses);
     }

@@ -7,6 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,8 +20,11 @@ final class SessionThread {
 
     private final ClientThreads threads = new ClientThreads(null);
     private final ScheduledThreadPoolExecutor thread;
+    private final Consumer<Throwable> failures;
 
-    SessionThread(String name) {
+    /** @param failures receives each exception or error of a task */
+    SessionThread(String name, Consumer<Throwable> failures) {
+        this.failures = failures;
         this.thread = new ScheduledThreadPoolExecutor(1, threads.named(name));
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -46,11 +50,12 @@ final class SessionThread {
     }
 
     /** Any exception is caught, because the session would be lost without this thread. */
-    private static void run(Runnable task) {
+    private void run(Runnable task) {
         try {
             task.run();
         } catch (Throwable e) {
             LOG.error("internal error; the session continues if possible, please report this", e);
+            failures.accept(e);
         }
     }
 

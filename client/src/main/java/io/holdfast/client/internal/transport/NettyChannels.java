@@ -48,17 +48,19 @@ public final class NettyChannels implements Channels {
     private final EventLoop loop;
     private final ChannelFactory<? extends Channel> sockets;
     private final HostNames names;
+    private final Observers observers;
 
     /**
      * Creates the event loop.
      *
      * @param name the name of its thread
      */
-    public NettyChannels(String name) {
-        this(name, InetAddress::getAllByName);
+    public NettyChannels(String name, Observers observers) {
+        this(name, observers, InetAddress::getAllByName);
     }
 
-    NettyChannels(String name, HostNames.Resolver resolver) {
+    NettyChannels(String name, Observers observers, HostNames.Resolver resolver) {
+        this.observers = observers;
         boolean epoll = Epoll.isAvailable();
         // Not an event loop group, because the shutdown of a group starts a global thread, which ends a second later.
         this.loop = new SingleThreadIoEventLoop(
@@ -82,6 +84,7 @@ public final class NettyChannels implements Channels {
                 .usePlaintext()
                 .directExecutor()
                 .disableRetry()
+                .intercept(observers)
                 .maxInboundMessageSize(MOST_INBOUND_BYTES)
                 .build();
     }

@@ -17,6 +17,7 @@ import io.holdfast.client.internal.session.SessionStateNotifier;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.NettyChannels;
+import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.client.internal.value.RemoteValue;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
@@ -42,7 +43,7 @@ class SendingFaultsTest {
 
     /** A network in which sending sometimes fails. */
     private final class Faulty implements Channels {
-        private final Channels channels = new NettyChannels("test");
+        private final Channels channels = new NettyChannels("test", Observers.NONE);
 
         @Override
         public ManagedChannel open(String address, ConnectProgress progress) {
@@ -152,7 +153,8 @@ class SendingFaultsTest {
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(10),
                 1_000,
-                System::nanoTime);
+                System::nanoTime,
+                Observers.NONE);
     }
 
     private static SharedValue<Long> counter(CommandExecutor executor) {

@@ -96,9 +96,16 @@ class ConnectErrorsTest {
     private static String failure(Duration timeout, String... addresses) {
         CountDownLatch never = new CountDownLatch(1);
         SessionOptions options = new SessionOptions(
-                List.of(addresses), "test", "here", Duration.ofSeconds(10), timeout, 1_000, System::nanoTime);
+                List.of(addresses),
+                "test",
+                "here",
+                Duration.ofSeconds(10),
+                timeout,
+                1_000,
+                System::nanoTime,
+                Observers.NONE);
         try (Callbacks callbacks = new Callbacks("test", null, null);
-                NettyChannels channels = new NettyChannels("test", host -> {
+                NettyChannels channels = new NettyChannels("test", Observers.NONE, host -> {
                     if (host.equals("silent")) {
                         try {
                             never.await();

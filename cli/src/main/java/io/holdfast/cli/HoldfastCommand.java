@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli;
+
+import io.holdfast.cli.cluster.BackupCommand;
+import io.holdfast.cli.cluster.GarbageCommand;
+import io.holdfast.cli.cluster.HashCommand;
+import io.holdfast.cli.cluster.LeaderCommand;
+import io.holdfast.cli.cluster.MemberCommand;
+import io.holdfast.cli.cluster.SessionsCommand;
+import io.holdfast.cli.cluster.SnapshotCommand;
+import io.holdfast.cli.cluster.StatusCommand;
+import io.holdfast.cli.common.CommandGroup;
+import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.node.DownCommand;
+import io.holdfast.cli.node.NodeCommand;
+import io.holdfast.cli.node.RecoverCommand;
+import io.holdfast.cli.node.RestoreCommand;
+import io.holdfast.cli.node.UpCommand;
+import io.holdfast.cli.object.DeleteCommand;
+import io.holdfast.cli.object.GetCommand;
+import io.holdfast.cli.object.InspectCommand;
+import io.holdfast.cli.object.LockCommand;
+import io.holdfast.cli.object.ObjectsCommand;
+import io.holdfast.cli.object.QueueCommand;
+import io.holdfast.cli.object.ReleaseCommand;
+import io.holdfast.cli.object.SetCommand;
+import io.holdfast.cli.object.WatchCommand;
+import io.holdfast.server.config.UnitParser;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Root of the command line. */
+@Command(
+        name = "holdfast",
+        description =
+                "Locks, barriers, queues and shared data that outlive the process and the machine that held them.",
+        synopsisSubcommandLabel = "COMMAND",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done",
+            "1:the operation failed",
+            "2:nothing was started: wrong usage or configuration, port in use, unusable data folder",
+            "3:the node ran out of heap",
+            "70:the node has stopped itself; the last line of its log has the reason",
+            "75:the timeout has passed, or the queue is empty",
+            "76:the lock may have been lost while its command ran",
+            "127:the command of a lock could not be started"
+        },
+        footer = {
+            "",
+            "`holdfast demo` starts its own cluster, kills its processes, and shows that no data is lost.",
+            "`holdfast chaos --help` lists the chaos runs, which inject faults and check all results of clients.",
+            "`holdfast COMMAND --help` describes a command."
+        },
+        subcommands = {
+            UpCommand.class,
+            DownCommand.class,
+            NodeCommand.class,
+            StatusCommand.class,
+            MemberCommand.class,
+            LeaderCommand.class,
+            SessionsCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
+            RecoverCommand.class,
+            SnapshotCommand.class,
+            HashCommand.class,
+            GarbageCommand.class,
+            ObjectsCommand.class,
+            InspectCommand.class,
+            GetCommand.class,
+            SetCommand.class,
+            DeleteCommand.class,
+            LockCommand.class,
+            ReleaseCommand.class,
+            QueueCommand.class,
+            WatchCommand.class,
+            CompletionCommand.class
+        })
+public final class HoldfastCommand extends CommandGroup {
+    /** Character that the JVM puts in place of bytes that the locale does not define. */
+    private static final int UNDECODABLE = 0xFFFD;
+
+    /** Runs one command. Results go to standard output, errors to standard error. */
+    static int execute(String... args) {
+        if (Stream.of(args).anyMatch(argument -> argument.indexOf(UNDECODABLE) >= 0)) {
+            // The same name would otherwise mean different locks in different locales.
+            System.err.println("holdfast: an argument cannot be decoded in this locale; set LC_ALL=C.UTF-8");
+            return ExitCode.UNUSABLE;
+        }
+        // A node starts sooner if it does not load the other commands.
+        boolean isNode = args.length > 0 && args[0].equals("node");
+        return (isNode
+                        ? configure(
+                                new CommandLine(CommandSpec.create().name("holdfast")).addSubcommand(new NodeCommand()))
+                        : commandLine())
+                .execute(args);
+    }
+
+    /** Returns the parser of all commands. */
+    public static CommandLine commandLine() {
+        return configure(new CommandLine(new HoldfastCommand()));
+    }
+
+    private static CommandLine configure(CommandLine commands) {
+        ErrorPrinter errors = new ErrorPrinter();
+        return commands.setExecutionExceptionHandler(errors)
+                .setParameterExceptionHandler(errors)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false) // names and values may begin with '@'
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+                .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
+                .registerConverter(Duration.class, HoldfastCommand::duration);
+    }
+
+    private static Duration duration(String text) {
+        return UnitParser.duration(text)
+                .orElseThrow(() -> new CommandLine.TypeConversionException(
+                        "'" + text + "' is not a duration; write a whole number and ms, s, m or h, for example 30s"));
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.common;
+
+import io.holdfast.protocol.v1.AdminGrpc;
+import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.remote.ClusterConnection;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command that connects to a running cluster. */
+public abstract class ClusterSubcommand extends Subcommand {
+    /** Time for an election, and for a call that waits for nothing. */
+    protected static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    @Mixin
+    private ConfigOption option = new ConfigOption();
+
+    @Option(
+            names = {"-e", "--endpoints"},
+            paramLabel = "ADDRESSES",
+            description =
+                    "Client addresses of some nodes, as host:port,host:port, instead of a configuration file. Default: $$HOLDFAST_ENDPOINTS.")
+    private String endpoints = "";
+
+    private String givenEndpoints() {
+        if (option.isGiven() && !endpoints.isEmpty()) {
+            throw usage("--config and --endpoints both select the cluster; use one of them");
+        }
+        return option.isGiven() || !endpoints.isEmpty()
+                ? endpoints
+                : System.getenv().getOrDefault("HOLDFAST_ENDPOINTS", "");
+    }
+
+    /** Returns the configuration; empty if the user has named addresses instead. */
+    protected final Optional<ClusterConfig> config() {
+        return givenEndpoints().isEmpty() ? Optional.of(option.read()) : Optional.empty();
+    }
+
+    /** Returns the client addresses that the user or the configuration names. */
+    protected final List<Endpoint> endpoints() {
+        return config().map(file -> file.members().stream()
+                        .map(member -> member.advertised().client())
+                        .toList())
+                .orElseGet(() -> Arrays.stream(givenEndpoints().split(","))
+                        .map(this::endpoint)
+                        .toList());
+    }
+
+    /** Parses an address in an argument. */
+    protected final Endpoint endpoint(String text) {
+        try {
+            return Endpoint.parse(text.strip());
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns connections to the Admin services. The caller closes them. */
+    protected final ClusterConnection connect() {
+        return config().map(ClusterConnection::to).orElseGet(() -> ClusterConnection.to(endpoints()));
+    }
+
+    /** Makes one call to the leader. */
+    protected final <T> T callLeader(Duration patience, Function<AdminGrpc.AdminBlockingStub, T> call) {
+        try (ClusterConnection cluster = connect()) {
+            return cluster.leader(PATIENCE).call(patience, call);
+        }
+    }
+}

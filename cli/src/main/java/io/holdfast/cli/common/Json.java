@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.common;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.holdfast.client.object.SharedObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads arguments and writes results as JSON. */
+public final class Json {
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final JsonFormat.Printer MESSAGES = JsonFormat.printer()
+            .preservingProtoFieldNames()
+            .alwaysPrintFieldsWithNoPresence()
+            .omittingInsignificantWhitespace();
+
+    private Json() {}
+
+    /**
+     * Returns the maps, lists and single values in a JSON text.
+     *
+     * @throws IllegalArgumentException if the text is not JSON
+     */
+    public static @Nullable Object read(String text) {
+        try {
+            return MAPPER.readValue(text, Object.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("'" + text + "' is not JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    /**
+     * Returns one line of JSON. Protobuf messages have their standard form, in which numbers of 64 bits are strings. A
+     * shared object becomes its id.
+     */
+    public static String write(@Nullable Object data) {
+        try {
+            return MAPPER.writeValueAsString(plain(data));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static @Nullable Object plain(@Nullable Object data) throws IOException {
+        if (data instanceof Message message) {
+            return new RawValue(MESSAGES.print(message));
+        }
+        if (data instanceof SharedObject object) { // must be before the collections: shared ones may form a cycle
+            return Map.of("object", object.id());
+        }
+        if (data instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> entries = new LinkedHashMap<>();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                entries.put(
+                        entry.getKey() instanceof String key ? key : write(entry.getKey()), plain(entry.getValue()));
+            }
+            return entries;
+        }
+        if (data instanceof Collection<?> collection) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            for (Object element : collection) {
+                elements.add(plain(element));
+            }
+            return elements;
+        }
+        return data == null || data instanceof Number || data instanceof Boolean || data instanceof byte[]
+                ? data
+                : data.toString();
+    }
+}

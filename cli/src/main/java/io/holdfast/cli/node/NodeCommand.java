@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.node;
+
+import io.holdfast.cli.common.ConfigOption;
+import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.ReleaseVersion;
+import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.Ports;
+import io.holdfast.server.node.Node;
+import io.holdfast.server.node.NodeStartException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs one node in the foreground, as a service manager does. SIGTERM stops it without loss. */
+@Command(
+        name = "node",
+        description =
+                "Runs one node in the foreground, until SIGTERM or Ctrl-C. SIGHUP reloads the settings of its log.",
+        mixinStandardHelpOptions = true,
+        versionProvider = ReleaseVersion.class)
+public final class NodeCommand implements Callable<Integer> {
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+
+    @Option(
+            names = {"-n", "--node"},
+            paramLabel = "NAME",
+            required = true,
+            description = "The name of the node in the configuration.")
+    private String name = "";
+
+    /**
+     * True if the node stops when its standard input is closed. So a test that is killed leaves no nodes: its end of
+     * the pipe closes.
+     */
+    @Option(names = "--while-stdin-open", hidden = true)
+    private boolean whileStdinOpen;
+
+    @Override
+    public Integer call() throws NodeStartException, InterruptedException {
+        NodeLog log = new NodeLog();
+        log.apply(config.read().logging());
+        HangUp.handle(() -> log.reload(config.file()));
+        NodeConfig node = ConfigReader.read(config.file(), name);
+        Ports.requireFree(node.self());
+        if (whileStdinOpen) {
+            StdinWatch.haltAtEnd();
+        }
+        Node running = Node.start(node);
+        NodeShutdown shutdown = NodeShutdown.onSignal(running);
+        running.awaitTermination();
+        // Also reached after a signal; the process then ends when its shutdown hook has ended.
+        shutdown.nodeEndedByItself();
+        return ExitCode.FAILED;
+    }
+}

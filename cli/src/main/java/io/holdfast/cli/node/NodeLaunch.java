@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.node;
+
+import io.holdfast.server.config.MemberConfig;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Creates the command of a node's process, for {@code up}, for the chaos tests and for the demo. */
+public final class NodeLaunch {
+    /** Name of the entry point. This package does not depend on the class itself, which uses this package. */
+    private static final String MAIN = "io.holdfast.cli.Main";
+
+    private static final String CONF = "/io/holdfast/conf/";
+
+    private final Path config;
+    private final MemberConfig member;
+    private final List<String> options = new ArrayList<>();
+    private final List<String> arguments = new ArrayList<>();
+
+    public NodeLaunch(Path config, MemberConfig member) {
+        this.config = config.toAbsolutePath().normalize();
+        this.member = member;
+    }
+
+    /** Adds an option for the JVM. It overrides those in conf/jvm.options. */
+    public NodeLaunch option(String option) {
+        options.add(option);
+        return this;
+    }
+
+    /** Writes the log to a file instead of standard output. */
+    public NodeLaunch logTo(Path file) {
+        return option("-Dholdfast.log.to=file").option("-Dholdfast.log=" + file);
+    }
+
+    /**
+     * Makes the node halt when the standard input of the returned process is closed, for example because this process
+     * has ended.
+     */
+    public NodeLaunch whileStdinOpen() {
+        arguments.add("--while-stdin-open");
+        return this;
+    }
+
+    /** Returns the arguments that identify the process of this node among all processes. */
+    static List<String> identifyingArguments(MemberConfig member) {
+        return List.of(MAIN, "-Dholdfast.data=" + member.data());
+    }
+
+    /**
+     * Returns the process to start. It uses the JVM and the class path of this process.
+     *
+     * @param prefix command that runs the node, for example {@code setsid}; usually empty
+     */
+    public ProcessBuilder process(String... prefix) {
+        List<String> command = new ArrayList<>(List.of(prefix));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Dholdfast.data=" + member.data());
+        command.addAll(read("jvm.options"));
+        if (Runtime.version().feature() >= 24) {
+            command.addAll(read("jvm-24.options"));
+        }
+        command.addAll(options);
+        String more = System.getenv("HOLDFAST_JAVA_OPTS");
+        if (more != null && !more.isBlank()) {
+            command.addAll(List.of(more.strip().split("\\s+")));
+        }
+        command.addAll(List.of(MAIN, "node", "--config", config.toString(), "--node", member.name()));
+        command.addAll(arguments);
+        ProcessBuilder process = new ProcessBuilder(command);
+        // The class path is passed in the environment, because as an argument it would hide the others in the output of
+        // `ps`.
+        process.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        return process;
+    }
+
+    private static List<String> read(String name) {
+        String home = System.getProperty("holdfast.home"); // an operator may have edited the file there
+        try (InputStream in = home == null
+                ? NodeLaunch.class.getResourceAsStream(CONF + name)
+                : Files.newInputStream(Path.of(home, "conf", name))) {
+            if (in == null) {
+                throw new IllegalStateException("not on the class path: " + CONF + name);
+            }
+            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.node;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import io.holdfast.server.config.ConfigException;
+import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.LoggingConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** Applies the key {@code logging} of the configuration to Logback. Safe for any thread. */
+final class NodeLog {
+    private final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+
+    /** Actions that restore the settings of {@code logback-node.xml}. */
+    private final List<Runnable> undo = new ArrayList<>();
+
+    synchronized void apply(LoggingConfig config) {
+        undo.forEach(Runnable::run);
+        undo.clear();
+        config.levels().forEach((name, level) -> {
+            Logger logger = context.getLogger(name);
+            Level before = logger.getLevel();
+            undo.add(() -> logger.setLevel(before));
+            logger.setLevel(Level.toLevel(level));
+        });
+        if (config.isJson()
+                && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("out")
+                        instanceof OutputStreamAppender<ILoggingEvent> out) {
+            Encoder<ILoggingEvent> before = out.getEncoder();
+            undo.add(() -> out.setEncoder(before));
+            out.setEncoder(json());
+        }
+    }
+
+    private JsonEncoder json() {
+        JsonEncoder json = new JsonEncoder();
+        json.setContext(context);
+        json.setWithFormattedMessage(true);
+        json.setWithMessage(false);
+        json.setWithArguments(false);
+        json.setWithContext(false);
+        json.setWithMDC(false);
+        json.setWithSequenceNumber(false);
+        json.setWithNanoseconds(false);
+        json.start();
+        return json;
+    }
+
+    /** Reads the file again. If it is wrong, the node continues with its settings. */
+    void reload(Path file) {
+        try {
+            apply(ConfigReader.read(file).logging());
+            context.getLogger(NodeLog.class).info("logging reloaded; other keys need a restart file={}", file);
+        } catch (ConfigException e) {
+            context.getLogger(NodeLog.class).error("configuration not reloaded cause={}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.object;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.array.ArrayInfo;
+import io.holdfast.client.array.SharedArray;
+import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.latch.LatchInfo;
+import io.holdfast.client.value.Typecode;
+import io.holdfast.client.value.ValueInfo;
+import io.holdfast.server.remote.CommandFailedException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Reads shared data. */
+@Command(
+        name = "get",
+        description = "Prints a value, an event, a latch, or the content of a dict, namespace, list or array.")
+public final class GetCommand extends ObjectSubcommand {
+    @Parameters(
+            index = "1",
+            paramLabel = "KEY",
+            arity = "0..1",
+            description = "A key, an attribute or an index. Default: the whole content.")
+    private @Nullable String key;
+
+    @Override
+    int run(HoldfastClient client) {
+        ObjectInfo found = client.inspect(name);
+        return printValue(key == null ? whole(client, found) : element(client, found, key));
+    }
+
+    private Object whole(HoldfastClient client, ObjectInfo found) {
+        return switch (found.object().kind()) {
+            case VALUE -> ((ValueInfo) found).value();
+            case LATCH -> ((LatchInfo) found).count();
+            case EVENT -> client.event(name).isSet();
+            case DICT -> client.dict(name).copy();
+            case NAMESPACE -> client.namespace(name).asMap();
+            case LIST -> client.list(name).copy();
+            case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
+            default -> throw wrongKind(found, "shared data; use 'inspect'");
+        };
+    }
+
+    private @Nullable Object element(HoldfastClient client, ObjectInfo found, String at) {
+        return switch (found.object().kind()) {
+            case DICT ->
+                Optional.ofNullable(client.dict(name).get(at))
+                        .orElseThrow(() -> new CommandFailedException("'" + name + "' has no key '" + at + "'"));
+            case NAMESPACE -> client.namespace(name).get(at);
+            case LIST -> client.list(name).get(ValueOption.index(at));
+            case ARRAY -> array(client, (ArrayInfo) found).get(ValueOption.index(at));
+            default -> throw wrongKind(found, "a dict, namespace, list or array for a KEY");
+        };
+    }
+
+    private SharedArray<?> array(HoldfastClient client, ArrayInfo found) {
+        return client.array(name, Typecode.of(found.typecode()), found.length());
+    }
+}

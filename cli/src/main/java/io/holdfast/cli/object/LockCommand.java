@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.object;
+
+import io.holdfast.cli.common.ExitCode;
+import io.holdfast.client.ConnectionState;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.errors.HoldfastException;
+import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.LockInfo;
+import io.holdfast.client.lock.SharedMutex;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a program while it holds a lock. */
+@Command(
+        name = "lock",
+        showEndOfOptionsDelimiterInUsageHelp = true,
+        description = {
+            "Runs a command while it holds a lock, and ends with the exit code of that command.",
+            "The command gets the fencing token in HOLDFAST_LOCK_TOKEN. If the lock may be lost, the command and its children get SIGTERM, and the exit code is 76."
+        })
+public final class LockCommand extends ObjectSubcommand {
+    /** Time between two checks for a forced release, which the cluster does not report to the holder. */
+    private static final long CHECK_MILLIS = 500;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description =
+                    "Ends with 75 if the lock is not granted in this time, for example 0s or 5m. Default: no limit.")
+    private Duration timeout = FOREVER;
+
+    @Option(
+            names = "--kill-after",
+            paramLabel = "DURATION",
+            description = "Time between SIGTERM and SIGKILL. Default: 2s.")
+    private Duration killAfter = Duration.ofSeconds(2);
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "COMMAND",
+            description = "The program and its arguments, after --.")
+    private List<String> command = new ArrayList<>();
+
+    /** Lets a signal interrupt the command, which then stops the program, releases the lock and ends its session. */
+    @Override
+    public Integer call() {
+        Thread caller = Thread.currentThread();
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            if (!ended.isDone()) {
+                caller.interrupt();
+                ended.join();
+            }
+        }));
+        try {
+            return super.call();
+        } catch (InterruptedException e) {
+            return ExitCode.OK; // the JVM ends with the code of the signal
+        } finally {
+            ended.complete(true);
+        }
+    }
+
+    @Override
+    int run(HoldfastClient client) throws InterruptedException {
+        SharedMutex lock = find(client).map(found -> mutex(client, found)).orElseGet(() -> client.lock(name));
+        LockHandle held = lock.tryAcquire(timeout);
+        if (held == null) {
+            return timedOut("'" + name + "' was not granted in time; 'inspect' shows its holder");
+        }
+        CompletableFuture<String> lost = watch(client, held);
+        try (held) {
+            OptionalInt code = runChild(held, lost);
+            if (code.isPresent()) {
+                held.release(); // fails if the lock was lost since the last check
+                return code.getAsInt();
+            }
+        } catch (IllegalMonitorStateException | HoldfastException e) {
+            lost.complete(String.valueOf(e.getMessage()));
+        }
+        warn("the lock '" + name + "' may have been lost while its command ran: " + lost.join());
+        return ExitCode.LOCK_LOST;
+    }
+
+    /** Returns the exit code of the program; empty if it was stopped. */
+    private OptionalInt runChild(LockHandle held, CompletableFuture<String> lost) throws InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().put("HOLDFAST_LOCK_NAME", name);
+        builder.environment().put("HOLDFAST_LOCK_TOKEN", Long.toString(held.token()));
+        try {
+            return new ChildProcess(builder.start(), killAfter).await(lost);
+        } catch (IOException e) {
+            warn(String.valueOf(e.getMessage()));
+            return OptionalInt.of(ExitCode.NOT_STARTED);
+        }
+    }
+
+    /** Returns a future that completes with the reason as soon as the lock may be lost. */
+    private CompletableFuture<String> watch(HoldfastClient client, LockHandle held) {
+        CompletableFuture<String> lost = new CompletableFuture<>();
+        client.addListener((now, before) -> {
+            if (now != ConnectionState.CONNECTED) {
+                lost.complete("the session is " + now);
+            }
+        });
+        checkLater(held, lost);
+        return lost;
+    }
+
+    private void checkLater(LockHandle held, CompletableFuture<String> lost) {
+        CompletableFuture.delayedExecutor(CHECK_MILLIS, TimeUnit.MILLISECONDS).execute(() -> check(held, lost));
+    }
+
+    private void check(LockHandle held, CompletableFuture<String> lost) {
+        try {
+            LockInfo now = held.lock().inspect();
+            if (now.held() && now.token() == held.token()) {
+                checkLater(held, lost);
+            } else {
+                lost.complete("another client has released it");
+            }
+        } catch (RuntimeException e) {
+            lost.complete(String.valueOf(e.getMessage()));
+        }
+    }
+}

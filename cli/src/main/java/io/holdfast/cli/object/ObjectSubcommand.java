@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.object;
+
+import io.holdfast.cli.common.ClusterSubcommand;
+import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.Json;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.errors.ClusterUnavailableException;
+import io.holdfast.client.errors.NoSuchObjectException;
+import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.inspect.ObjectKind;
+import io.holdfast.client.lock.LockInfo;
+import io.holdfast.client.lock.LockOptions;
+import io.holdfast.client.lock.RLockOptions;
+import io.holdfast.client.lock.SharedMutex;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.remote.CommandFailedException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Parameters;
+
+/** Command that uses one named object in a session of its own. */
+abstract class ObjectSubcommand extends ClusterSubcommand {
+    /** Timeout of a wait for which the user has named none. */
+    static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the object.")
+    String name = "";
+
+    /** Runs the command, and returns its exit code. */
+    abstract int run(HoldfastClient client) throws InterruptedException;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (HoldfastClient client = HoldfastClient.builder()
+                .addresses(endpoints().stream().map(Endpoint::toString).toList())
+                .clientName(spec.qualifiedName())
+                .connectTimeout(PATIENCE)
+                .connect()) {
+            return run(client);
+        } catch (ClusterUnavailableException e) {
+            throw new CommandFailedException(e.getMessage() + " 'holdfast up' starts a cluster on this machine.", e);
+        } catch (IllegalArgumentException
+                | IndexOutOfBoundsException
+                | NoSuchElementException
+                | ArithmeticException e) {
+            // The client reports arguments that do not fit an object with the exceptions of the JDK.
+            throw new CommandFailedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the state of the object; empty if no object has the name. */
+    final Optional<ObjectInfo> find(HoldfastClient client) {
+        try {
+            return Optional.of(client.inspect(name));
+        } catch (NoSuchObjectException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Opens an existing Lock or RLock with its own options. */
+    final SharedMutex mutex(HoldfastClient client, ObjectInfo found) {
+        if (!(found instanceof LockInfo lock)) {
+            throw wrongKind(found, "a lock");
+        }
+        return lock.object().kind() == ObjectKind.RLOCK
+                ? client.rlock(name, new RLockOptions(lock.lockDelay(), lock.onDeadlock()))
+                : client.lock(name, new LockOptions(lock.owned(), lock.lockDelay(), lock.onDeadlock()));
+    }
+
+    final CommandFailedException wrongKind(ObjectInfo found, String needed) {
+        return new CommandFailedException("'" + name + "' has the kind "
+                + found.object().kind().name().toLowerCase(Locale.ROOT) + ", but this command needs " + needed);
+    }
+
+    /** Prints a text as it is, and any other value as JSON. */
+    final int printValue(@Nullable Object value) {
+        return print(value instanceof String text ? text : Json.write(value), value);
+    }
+
+    final int timedOut(String problem) {
+        warn(problem);
+        return ExitCode.TIMED_OUT;
+    }
+}

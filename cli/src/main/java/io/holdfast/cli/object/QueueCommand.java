@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.object;
+
+import io.holdfast.cli.common.CommandGroup;
+import io.holdfast.cli.common.ExitCode;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.queue.Delivery;
+import io.holdfast.client.queue.QueueInfo;
+import io.holdfast.client.queue.SharedQueue;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Uses a queue. */
+@Command(
+        name = "queue",
+        description = "Puts, gets, shows and counts the items of a queue.",
+        subcommands = {QueueCommand.Put.class, QueueCommand.Get.class, QueueCommand.Peek.class, QueueCommand.Size.class
+        })
+public final class QueueCommand extends CommandGroup {
+    private abstract static class QueueSubcommand extends ObjectSubcommand {
+        /** Opens an existing queue with its own options. */
+        final SharedQueue<Object> open(HoldfastClient client, ObjectInfo found) {
+            if (!(found instanceof QueueInfo queue)) {
+                throw wrongKind(found, "a queue");
+            }
+            return client.queue(name, Object.class, queue.options());
+        }
+
+        final SharedQueue<Object> openOrCreate(HoldfastClient client) {
+            return find(client).map(found -> open(client, found)).orElseGet(() -> client.queue(name));
+        }
+    }
+
+    @Command(name = "put", description = "Adds an item. Waits while the queue is full. Creates the queue if necessary.")
+    static final class Put extends QueueSubcommand {
+        @Mixin
+        private ValueOption values = new ValueOption();
+
+        @Parameters(index = "1", paramLabel = "VALUE", description = "The item.")
+        private String item = "";
+
+        @Option(
+                names = "--timeout",
+                paramLabel = "DURATION",
+                description = "Ends with 75 after this time, for example 30s. Default: no limit.")
+        private Duration timeout = FOREVER;
+
+        @Override
+        int run(HoldfastClient client) throws InterruptedException {
+            Object value = values.value(item);
+            return openOrCreate(client).offer(value, timeout)
+                    ? print("", Map.of("name", name))
+                    : timedOut("'" + name + "' is full");
+        }
+    }
+
+    @Command(
+            name = "get",
+            description = {
+                "Removes and prints the first item. Waits while the queue is empty.",
+                "An item that cannot be printed returns to the queue."
+            })
+    static final class Get extends QueueSubcommand {
+        @Option(
+                names = "--timeout",
+                paramLabel = "DURATION",
+                description = "Ends with 75 after this time, for example 0s. Default: no limit.")
+        private Duration timeout = FOREVER;
+
+        @Override
+        int run(HoldfastClient client) throws InterruptedException {
+            Delivery<Object> delivery = openOrCreate(client).receive(timeout);
+            if (delivery == null) {
+                return timedOut("'" + name + "' is empty");
+            }
+            printValue(delivery.value());
+            delivery.ack();
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "peek", description = "Prints the first item without removing it. Ends with 75 if there is none.")
+    static final class Peek extends QueueSubcommand {
+        @Override
+        int run(HoldfastClient client) {
+            Object first = open(client, client.inspect(name)).peek();
+            return first == null ? timedOut("'" + name + "' is empty") : printValue(first);
+        }
+    }
+
+    @Command(name = "size", description = "Prints the number of items.")
+    static final class Size extends QueueSubcommand {
+        @Override
+        int run(HoldfastClient client) {
+            return printValue(open(client, client.inspect(name)).sizeAsLong());
+        }
+    }
+}

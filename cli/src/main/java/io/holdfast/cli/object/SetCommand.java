@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.object;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.array.ArrayInfo;
+import io.holdfast.client.array.SharedArray;
+import io.holdfast.client.event.SharedEvent;
+import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.inspect.ObjectKind;
+import io.holdfast.client.value.Typecode;
+import io.holdfast.client.value.ValueInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Writes shared data. */
+@Command(
+        name = "set",
+        description = {
+            "Sets a value or an event, or with a KEY an element of a dict, namespace, list or array.",
+            "A new name becomes a dict with a KEY, an event for true or false, and otherwise a value for whole numbers."
+        })
+public final class SetCommand extends ObjectSubcommand {
+    private static final List<String> FLAGS = List.of("true", "false");
+
+    @Mixin
+    private ValueOption values = new ValueOption();
+
+    @Parameters(
+            index = "1..2",
+            arity = "1..2",
+            paramLabel = "[KEY] VALUE",
+            hideParamSyntax = true,
+            description = "The key, attribute or index, and the new value.")
+    private List<String> arguments = new ArrayList<>();
+
+    @Override
+    int run(HoldfastClient client) {
+        if (arguments.size() == 1) {
+            setWhole(client, find(client), arguments.get(0));
+        } else {
+            setElement(client, find(client), arguments.get(0), arguments.get(1));
+        }
+        return print("", Map.of("name", name));
+    }
+
+    private void setWhole(HoldfastClient client, Optional<ObjectInfo> found, String value) {
+        switch (found.map(info -> info.object().kind())
+                .orElse(FLAGS.contains(value) ? ObjectKind.EVENT : ObjectKind.VALUE)) {
+            case VALUE ->
+                setValue(
+                        client,
+                        Typecode.of(
+                                found.map(info -> ((ValueInfo) info).typecode()).orElse(Typecode.INT64.letter())),
+                        value);
+            case EVENT -> setEvent(client.event(name), value);
+            default -> throw wrongKind(found.orElseThrow(), "a value or an event; add a KEY to set an element");
+        }
+    }
+
+    private <T> void setValue(HoldfastClient client, Typecode<T> typecode, String argument) {
+        T value = ValueOption.cell(typecode, argument);
+        client.value(name, typecode, value).set(value);
+    }
+
+    private void setEvent(SharedEvent event, String value) {
+        switch (value) {
+            case "true" -> event.set();
+            case "false" -> event.clear();
+            default -> throw usage("'" + name + "' is an event; write true or false, not '" + value + "'");
+        }
+    }
+
+    private void setElement(HoldfastClient client, Optional<ObjectInfo> found, String key, String argument) {
+        Object value = values.value(argument); // first, so that a wrong value creates no dict
+        switch (found.map(info -> info.object().kind()).orElse(ObjectKind.DICT)) {
+            case DICT -> client.dict(name).putAll(Map.of(key, value)); // put would have to decode the old value
+            case NAMESPACE -> client.namespace(name).set(key, value);
+            case LIST -> client.list(name).set(ValueOption.index(key), value);
+            case ARRAY -> {
+                ArrayInfo array = (ArrayInfo) found.orElseThrow();
+                setCell(
+                        client.array(name, Typecode.of(array.typecode()), array.length()),
+                        ValueOption.index(key),
+                        argument);
+            }
+            default -> throw wrongKind(found.orElseThrow(), "a dict, namespace, list or array for a KEY");
+        }
+    }
+
+    private static <T> void setCell(SharedArray<T> array, int index, String argument) {
+        array.set(index, ValueOption.cell(array.typecode(), argument));
+    }
+}

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastCommand;
+import io.holdfast.cli.common.Json;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.LockOptions;
+import io.holdfast.client.lock.SharedLock;
+import io.holdfast.client.queue.QueueOptions;
+import io.holdfast.client.value.Typecode;
+import io.holdfast.testing.HoldfastExtension;
+import io.holdfast.testing.HoldfastTestCluster;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the commands for objects and sessions against a real node. */
+@Timeout(120)
+class ObjectCommandsTest {
+    @RegisterExtension
+    static final HoldfastExtension holdfast = HoldfastExtension.of(
+            HoldfastTestCluster.builder().nodes(1).ttl(Duration.ofMinutes(1)).grace(Duration.ofSeconds(20)));
+
+    private final HoldfastClient client = holdfast.connect();
+
+    @TempDir
+    private Path folder;
+
+    /** Runs a command, and returns its exit code, a space and its output. The arguments follow the options. */
+    private static String run(String line, String... arguments) {
+        StringWriter output = new StringWriter();
+        String[] words = (line + " --endpoints " + holdfast.cluster().connectString()).split(" ");
+        int code = HoldfastCommand.commandLine()
+                .setOut(new PrintWriter(output, true))
+                .setErr(new PrintWriter(output, true))
+                .execute(Stream.of(words, arguments).flatMap(Stream::of).toArray(String[]::new));
+        return (code + " " + output).strip();
+    }
+
+    /** Runs one command for each line, and requires that its result begins with the text after the bar. */
+    private static void play(String lines) {
+        lines.lines()
+                .map(line -> line.split(" *\\| ", 2))
+                .forEach(step -> assertThat(run(step[0])).as(step[0]).startsWith(step[1]));
+    }
+
+    @Test
+    void sharedData_isWrittenReadAndDeleted() {
+        play("""
+                set d/count -7            | 0
+                get d/count               | 0 -7
+                set d/count many          | 1 holdfast: 'many' is not a whole number
+                set d/map a @text         | 0
+                set d/map b [1,true] --json | 0
+                set d/map c [ --json      | 1 holdfast: '[' is not JSON
+                get d/map a               | 0 @text
+                get d/map a -o json       | 0 "@text"
+                get d/map                 | 0 {"a":"@text","b":[1,true]}
+                ls d/m -o json            | 0 {"name":"d/map",
+                delete d/map a            | 0
+                delete d/map a            | 1 holdfast: 'd/map' has no key 'a'
+                get d/map a               | 1 holdfast: 'd/map' has no key 'a'
+                delete d/map              | 0
+                get d/map                 | 1 holdfast: No object has the name 'd/map'
+                """);
+    }
+
+    @Test
+    void existingObjects_keepTheirKindsAndParameters() {
+        client.value("k/byte", Typecode.INT8, 1L);
+        client.array("k/array", Typecode.FLOAT64, List.of(1.0, 2.0));
+        client.list("k/list").add(client.list("k/list"));
+        client.namespace("k/names");
+        client.latch("k/latch", 2).countDown();
+        play("""
+                set k/byte 300             | 1 holdfast:
+                get k/byte                 | 0 1
+                set k/array 1 2.5          | 0
+                get k/array                | 0 [1.0,2.5]
+                get k/list                 | 0 [{"object":
+                delete k/list 0            | 0
+                set k/names colour red     | 0
+                get k/names                | 0 {"colour":"red"}
+                queue size k/list          | 1 holdfast: 'k/list' has the kind list, but this command needs a queue
+                watch k/latch --timeout 0s | 75
+                watch k/event --timeout 0s | 75
+                set k/event true           | 0
+                watch k/event              | 0
+                """);
+        assertThat(List.of(run("set k/byte 300"), run("get k/list 5"), run("get k/names size")))
+                .allSatisfy(
+                        result -> assertThat(result).startsWith("1 holdfast:").hasLineCount(1));
+    }
+
+    @Test
+    void queue_keepsItsBound() {
+        client.queue("q", String.class, QueueOptions.DEFAULT.maxsize(1));
+        play("""
+                queue put q first               | 0
+                queue put q second --timeout 0s | 75 holdfast: 'q' is full
+                queue peek q                    | 0 first
+                queue size q                    | 0 1
+                queue get q                     | 0 first
+                queue get q --timeout 0s        | 75 holdfast: 'q' is empty
+                watch q                         | 0
+                """);
+    }
+
+    @Test
+    void lock_passesItsToken_returnsTheExitCode_andIsReleased() throws Exception {
+        Path token = folder.resolve("token");
+        assertThat(run("lock job", "--", "sh", "-c", "printf $HOLDFAST_LOCK_TOKEN > " + token + "; exit 9"))
+                .isEqualTo("9");
+        assertThat(run("lock job", "--", "no-such-program")).startsWith("127 ");
+
+        try (LockHandle held = client.lock("job").tryAcquire(Duration.ZERO)) {
+            assertThat(Long.parseLong(Files.readString(token))).isPositive().isLessThan(held.token());
+            assertThat(run("lock job --timeout 0s", "--", "rm", token.toString()))
+                    .startsWith("75 ");
+            assertThat(token).exists();
+        }
+    }
+
+    @Test
+    void sigterm_stopsTheCommand_andReleasesEvenALockWithoutAnOwner() throws Exception {
+        SharedLock lock = client.lock("signalled", LockOptions.DEFAULT.ownedByNobody());
+        Process holder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.holdfast.cli.Main",
+                        "lock",
+                        "signalled",
+                        "--endpoints",
+                        holdfast.cluster().connectString(),
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo $$; exec sleep 100")
+                .start();
+        long child = Long.parseLong(holder.inputReader().readLine());
+
+        holder.toHandle().destroy();
+
+        assertThat(holder.waitFor()).isEqualTo(143);
+        assertThat(ProcessHandle.of(child)).isEmpty();
+        assertThat(lock.isLocked()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void lostLock_killsACommandThatIgnoresSigterm(boolean endsSession) throws Exception {
+        Path pid = Files.createFile(folder.resolve("pid"));
+        CompletableFuture<String> result = CompletableFuture.supplyAsync(() -> run(
+                "lock lost --kill-after 100ms", "--", "sh", "-c", "trap '' TERM; printf $$ > " + pid + "; sleep 100"));
+        while (Files.size(pid) == 0) {
+            assertThat(result).isNotDone();
+            Thread.sleep(10);
+        }
+        long session = client.lock("lost").inspect().holder().session();
+        assertThat(run("sessions list")).containsPattern(session + " +holdfast lock ");
+        assertThat(run("release lost")).startsWith("2 ");
+
+        assertThat(run(endsSession ? "sessions end " + session : "release lost --force"))
+                .startsWith("0 ");
+
+        assertThat(result.get(60, TimeUnit.SECONDS)).startsWith("76 ");
+        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid)))).isEmpty();
+        assertThat(run("sessions end " + session)).startsWith("1 holdfast: there is no session");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "status",
+                "member list",
+                "sessions list",
+                "hash",
+                "gc",
+                "snapshot n1",
+                "leader transfer n1",
+                "inspect json"
+            })
+    void administration_printsOneJsonValue(String command) {
+        client.event("json");
+        String result = run(command + " -o json");
+        assertThat(result).startsWith("0 ");
+        assertThat(Json.read(result.substring(2))).isInstanceOfAny(Map.class, List.class);
+    }
+}

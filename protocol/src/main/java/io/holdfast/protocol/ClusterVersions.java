@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.protocol;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.holdfast.protocol.v1.OptionsProto;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Versions of a cluster. One number describes the format of log entries, stores, snapshots and backups, and the
+ * features of the protocol. A cluster uses a version only when all its members support it.
+ */
+public final class ClusterVersions {
+    /** Version of entries and states that contain no version. */
+    public static final int FIRST = 1;
+
+    /** Version from which queues count their dead letters. */
+    public static final int DEAD_LETTER_COUNTS = 2;
+
+    /** Highest version that this release supports. */
+    public static final int LATEST = DEAD_LETTER_COUNTS;
+
+    private ClusterVersions() {}
+
+    /** Returns the version in a field of a message, where 0 means {@link #FIRST}. */
+    public static int of(int field) {
+        return Math.max(FIRST, field);
+    }
+
+    /** Returns the lowest version that supports all fields that are set in the message, at any depth. */
+    public static int requiredBy(Message message) {
+        int required = FIRST;
+        for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
+            required = Math.max(required, field.getKey().getOptions().getExtension(OptionsProto.since));
+            for (Object content : field.getValue() instanceof List<?> all ? all : List.of(field.getValue())) {
+                if (content instanceof Message nested) {
+                    required = Math.max(required, requiredBy(nested));
+                }
+            }
+        }
+        return required;
+    }
+}

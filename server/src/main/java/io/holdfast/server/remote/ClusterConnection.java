@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.remote;
+
+import com.google.common.util.concurrent.ListenableFuture;
+import io.holdfast.protocol.v1.MemberStatus;
+import io.holdfast.protocol.v1.NodeStatus;
+import io.holdfast.protocol.v1.StateHash;
+import io.holdfast.protocol.v1.StateHashRequest;
+import io.holdfast.protocol.v1.StateHashTicket;
+import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.MemberConfig;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Connections to the Admin services of all nodes of a cluster, including nodes that are down. */
+public final class ClusterConnection implements AutoCloseable {
+    private static final Duration STATUS_PATIENCE = Duration.ofSeconds(2);
+    private static final long POLL_MILLIS = 50;
+
+    private final Optional<String> cluster;
+    private final List<MemberConnection> members = new CopyOnWriteArrayList<>();
+
+    private ClusterConnection(Optional<String> cluster, Stream<MemberConnection> known) {
+        this.cluster = cluster;
+        known.forEach(members::add);
+    }
+
+    /** Creates connections to the advertised addresses. They are opened by the first call. */
+    public static ClusterConnection to(ClusterConfig config) {
+        return to(config, member -> member.advertised().client());
+    }
+
+    /** Creates connections to the addresses that the function selects. */
+    public static ClusterConnection to(ClusterConfig config, Function<MemberConfig, Endpoint> address) {
+        return new ClusterConnection(
+                Optional.of(config.cluster()),
+                config.members().stream().map(member -> new MemberConnection(member.name(), address.apply(member))));
+    }
+
+    /** Creates connections to some nodes, which report the other members. */
+    public static ClusterConnection to(List<Endpoint> endpoints) {
+        return new ClusterConnection(
+                Optional.empty(), endpoints.stream().distinct().map(address -> new MemberConnection("", address)));
+    }
+
+    /**
+     * Returns the connection to a node.
+     *
+     * @throws CommandFailedException if neither the caller nor the cluster has named such a node
+     */
+    public MemberConnection member(String name) {
+        if (find(name).isEmpty()) {
+            views();
+        }
+        return find(name)
+                .orElseThrow(() -> new CommandFailedException("there is no node '" + name + "'; the nodes are "
+                        + members.stream().map(MemberConnection::name).collect(Collectors.joining(", "))));
+    }
+
+    private Optional<MemberConnection> find(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    /** Returns the status of the known nodes, and of all members that they report. */
+    public List<MemberView> views() {
+        List<MemberView> views = poll();
+        return learn(membership(views)) ? poll() : views;
+    }
+
+    /** Returns the members that the leader reports or, without a leader, the node with the newest log. */
+    public static List<MemberStatus> membership(List<MemberView> views) {
+        return views.stream()
+                .flatMap(view -> view.status().stream())
+                .filter(status -> status.getMembershipCount() > 0)
+                .max(Comparator.comparing(NodeStatus::getServing)
+                        .thenComparingLong(NodeStatus::getTerm)
+                        .thenComparingLong(NodeStatus::getCommittedIndex))
+                .map(NodeStatus::getMembershipList)
+                .orElse(List.of());
+    }
+
+    /** Adds the members that have no connection yet, and returns whether there were any. */
+    private synchronized boolean learn(List<MemberStatus> reported) {
+        List<MemberStatus> unknown = reported.stream()
+                .filter(member -> find(member.getNode()).isEmpty())
+                .toList();
+        for (MemberStatus member : unknown) {
+            Endpoint address = Endpoint.parse(member.getClientAddress());
+            find(address.toString())
+                    .ifPresentOrElse(
+                            unnamed -> unnamed.learnName(member.getNode()),
+                            () -> members.add(new MemberConnection(member.getNode(), address)));
+        }
+        return !unknown.isEmpty();
+    }
+
+    /** Calls all nodes in parallel, so the deadline passes only once if several of them are frozen. */
+    private List<MemberView> poll() {
+        Map<MemberConnection, ListenableFuture<NodeStatus>> asked = new LinkedHashMap<>();
+        members.forEach(member -> asked.put(member, member.statusLater(STATUS_PATIENCE)));
+        return asked.entrySet().stream()
+                .map(call -> view(call.getKey(), call.getValue()))
+                .sorted(Comparator.comparing(MemberView::name))
+                .toList();
+    }
+
+    private MemberView view(MemberConnection member, ListenableFuture<NodeStatus> asked) {
+        try {
+            NodeStatus status = asked.get();
+            member.learnName(status.getNode());
+            if (!cluster.map(status.getCluster()::equals).orElse(true)
+                    || !status.getNode().equals(member.name())) {
+                String problem = "another node responds at " + member.address() + ": " + status.getNode()
+                        + " of the cluster '" + status.getCluster() + "'";
+                return new MemberView(member.name(), member.address(), Optional.empty(), problem);
+            }
+            return new MemberView(member.name(), member.address(), Optional.of(status), "");
+        } catch (ExecutionException e) {
+            return new MemberView(member.name(), member.address(), Optional.empty(), MemberConnection.problem(e));
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    /**
+     * Returns the node that leads and serves. Waits if there is none, because an election may be running.
+     *
+     * @throws CommandFailedException if no node leads in time; the message has the state of each node
+     */
+    public MemberConnection leader(Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (true) {
+            List<MemberView> views = views();
+            // A leader that was cut off or paused may still believe that it leads, so the latest term decides.
+            Optional<MemberView> leader =
+                    views.stream().filter(MemberView::serves).max((a, b) -> Long.compareUnsigned(term(a), term(b)));
+            if (leader.isPresent()) {
+                return member(leader.get().name());
+            }
+            if (System.nanoTime() - deadline >= 0) {
+                throw new CommandFailedException(noLeader(views));
+            }
+            sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Returns why there is no leader, and what to do. */
+    public static String noLeader(List<MemberView> views) {
+        return views.stream().allMatch(view -> view.status().isEmpty())
+                ? "no node responds. Start the cluster with 'holdfast up', or select another one with --endpoints or --config. "
+                        + problems(views)
+                : "no node leads. Start a majority of the members. " + problems(views);
+    }
+
+    /** Returns the problems of all nodes that are not ready, in one line. */
+    public static String problems(List<MemberView> views) {
+        return views.stream()
+                .map(view -> view.name() + " " + (view.ready() ? "is ready" : view.notReady()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static long term(MemberView view) {
+        return view.status().map(NodeStatus::getTerm).orElse(0L);
+    }
+
+    /**
+     * Returns the hash of each node's state after one entry of the log, by node.
+     *
+     * @throws CommandFailedException if there is no leader, or if a node does not return its hash in time
+     */
+    public Map<String, StateHash> hashes(Duration patience) {
+        StateHashTicket ticket = ticket(patience);
+        Map<String, StateHash> hashes = new LinkedHashMap<>();
+        for (MemberConnection member : members) {
+            hashes.put(member.name(), member.call(patience, admin -> admin.getStateHash(ticket)));
+        }
+        return hashes;
+    }
+
+    /**
+     * Requests the hashes of all nodes after one entry, and returns the ticket. If the leader loses its leadership
+     * meanwhile, this method asks the next leader.
+     *
+     * @throws CommandFailedException if no leader returns a ticket in time
+     */
+    public StateHashTicket ticket(Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (true) {
+            try {
+                return leader(patience)
+                        .call(patience, admin -> admin.requestStateHash(StateHashRequest.getDefaultInstance()));
+            } catch (CommandFailedException e) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+                sleep(POLL_MILLIS);
+            }
+        }
+    }
+
+    /** Waits between two polls. */
+    public static void sleep(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private static CommandFailedException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new CommandFailedException("interrupted", e);
+    }
+
+    @Override
+    public void close() {
+        members.forEach(MemberConnection::close);
+    }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.remote;
+
+import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.holdfast.protocol.v1.AdminGrpc;
+import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.NodeStatus;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.StaleReadRequest;
+import io.holdfast.protocol.v1.StatusRequest;
+import io.holdfast.server.config.Endpoint;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Connection to the Admin service of one node. Each call has a deadline, and fails with a message of one line that
+ * names the node.
+ */
+public final class MemberConnection implements AutoCloseable {
+    private static final Duration READ_PATIENCE = Duration.ofSeconds(5);
+
+    private final Endpoint address;
+    private final ManagedChannel channel;
+    private volatile String name;
+
+    /** @param name the name of the node; empty if it is not known yet */
+    MemberConnection(String name, Endpoint address) {
+        this.name = name;
+        this.address = address;
+        this.channel = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .usePlaintext()
+                .build();
+    }
+
+    public Endpoint address() {
+        return address;
+    }
+
+    /** Returns the name of the node; its address while the name is not known. */
+    public String name() {
+        return name.isEmpty() ? address.toString() : name;
+    }
+
+    /** Sets the name, unless it is known. */
+    void learnName(String reported) {
+        if (name.isEmpty()) {
+            name = reported;
+        }
+    }
+
+    ListenableFuture<NodeStatus> statusLater(Duration patience) {
+        // connects at once, without the back-off of gRPC after earlier failures
+        channel.resetConnectBackoff();
+        return AdminGrpc.newFutureStub(channel)
+                .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .status(StatusRequest.getDefaultInstance());
+    }
+
+    /**
+     * Makes one call.
+     *
+     * @throws CommandFailedException if the node does not respond in time, or refuses
+     */
+    public <T> T call(Duration patience, Function<AdminGrpc.AdminBlockingStub, T> call) {
+        try {
+            return call.apply(
+                    AdminGrpc.newBlockingStub(channel).withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (StatusRuntimeException e) {
+            throw new CommandFailedException(name() + " (" + address + "): " + problem(e), e);
+        }
+    }
+
+    /**
+     * Answers a query from the state that this node has applied.
+     *
+     * @throws CommandFailedException also if the query is refused
+     */
+    public Answer read(Query.Builder query) {
+        Answer answer = call(
+                        READ_PATIENCE,
+                        admin -> admin.staleRead(
+                                StaleReadRequest.newBuilder().setQuery(query).build()))
+                .getAnswer();
+        if (answer.hasRefused()) {
+            throw new CommandFailedException(answer.getRefused().getDetail());
+        }
+        return answer;
+    }
+
+    /** Returns the reason of a failed call, for an operator. */
+    static String problem(Throwable e) {
+        Status status = Status.fromThrowable(e);
+        String detail = status.getDescription();
+        return switch (status.getCode()) {
+            case UNAVAILABLE -> unreachable(status);
+            case DEADLINE_EXCEEDED -> "did not respond in time";
+            case UNIMPLEMENTED ->
+                "does not support this call; it has an earlier release, or this is not the client port of a node";
+            case INTERNAL ->
+                String.valueOf(detail).contains("http2")
+                        ? "does not answer with gRPC; use the client port of the node, not its http port"
+                        : "failed internally (" + detail + "); check its log";
+            default -> detail == null ? status.getCode().toString() : detail;
+        };
+    }
+
+    private static String unreachable(Status status) {
+        Throwable cause = status.getCause();
+        while (cause != null && cause.getCause() instanceof IOException deeper) {
+            cause = deeper;
+        }
+        if (cause instanceof UnknownHostException) {
+            return "its host name cannot be resolved (" + cause.getMessage() + "); correct the name, or check the"
+                    + " name service";
+        }
+        return "does not respond (" + (cause == null ? status.getDescription() : cause.getMessage())
+                + "); is it running?";
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

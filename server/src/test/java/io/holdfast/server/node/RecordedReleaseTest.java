@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.v1.StateHashTicket;
+import io.holdfast.server.backup.BackupFile;
+import io.holdfast.server.fixture.LocalCluster;
+import io.holdfast.server.fixture.RecordedRelease;
+import io.holdfast.server.raft.ClusterIds;
+import io.holdfast.server.raft.LogReplay;
+import io.holdfast.statemachine.store.MemoryStore;
+import io.holdfast.statemachine.store.StateDigest;
+import io.holdfast.statemachine.store.Store;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every build must open the files of earlier releases, and must apply their logs with the same result. */
+class RecordedReleaseTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @MethodSource("io.holdfast.server.fixture.RecordedRelease#all")
+    void snapshotAndLog_replayToTheRecordedHash(String name) throws Exception {
+        RecordedRelease release = RecordedRelease.unpack(name, folder);
+
+        StateDigest replayed = replay(release, Long.parseLong(release.expected().getProperty("index")));
+
+        assertThat(replayed.sha256())
+                .as("a changed rule needs a new cluster version; see docs/compatibility.md")
+                .isEqualTo(release.expected().getProperty("sha256"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.holdfast.server.fixture.RecordedRelease#all")
+    void backup_hasTheStateOfItsIndex(String name) throws Exception {
+        RecordedRelease release = RecordedRelease.unpack(name, folder);
+        MemoryStore store = new MemoryStore();
+
+        BackupFile.Summary backup = BackupFile.read(release.backup(), store::write);
+
+        assertThat(StateDigest.of(store))
+                .isEqualTo(replay(release, backup.header().getIndex()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.holdfast.server.fixture.RecordedRelease#all")
+    void node_startsFromTheFolder(String name) throws Exception {
+        RecordedRelease release = RecordedRelease.unpack(name, folder);
+        StateHashTicket ticket = StateHashTicket.newBuilder()
+                .setIndex(Long.parseLong(release.expected().getProperty("index")))
+                .build();
+        try (LocalCluster cluster =
+                new LocalCluster(release.configs()).startAll().awaitReady()) {
+            assertThat(cluster.admin("n1").getStateHash(ticket).getSha256().toByteArray())
+                    .isEqualTo(HexFormat.of().parseHex(release.expected().getProperty("sha256")));
+        }
+    }
+
+    private StateDigest replay(RecordedRelease release, long index) throws Exception {
+        try (DataFolder data = DataFolder.open(release.configs().node("n1"));
+                Store store = LogReplay.open(
+                        ClusterIds.group("recorded", data.cluster()), data.path(), index, folder.resolve("replayed"))) {
+            return StateDigest.of(store);
+        }
+    }
+}
