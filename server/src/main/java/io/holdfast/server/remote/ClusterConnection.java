@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public final class ClusterConnection implements AutoCloseable {
 
     private final Optional<String> cluster;
     private final List<MemberConnection> members = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isCold = new AtomicBoolean(true);
 
     private ClusterConnection(Optional<String> cluster, Stream<MemberConnection> known) {
         this.cluster = cluster;
@@ -75,6 +77,10 @@ public final class ClusterConnection implements AutoCloseable {
     /** Returns the status of the known nodes, and of all members that they report. */
     public List<MemberView> views() {
         List<MemberView> views = poll();
+        if (isCold.getAndSet(false)
+                && views.stream().anyMatch(view -> view.status().isEmpty())) {
+            views = poll(); // on a busy machine, this process may need the whole deadline to load its classes
+        }
         return learn(membership(views)) ? poll() : views;
     }
 
