@@ -45,6 +45,12 @@ public final class GroupMembership {
 
     /** Transfers leadership to a member. */
     public void transfer(RaftPeerId to, long timeoutMillis) throws IOException {
+        if (raft.peers().stream().anyMatch(peer -> peer.getPriority() != 0)) {
+            // A leader of cluster version 1 raises the priority of its successor, which prevents the next transfer.
+            change(raft.peers().stream()
+                    .map(peer -> RaftPeer.newBuilder(peer).setPriority(0).build())
+                    .toList());
+        }
         check(raft.server()
                 .transferLeadership(new TransferLeadershipRequest(
                         raft.clientId(), raft.server().getId(), raft.groupId(), raft.nextCall(), to, timeoutMillis)));
