@@ -18,8 +18,11 @@ public final class ClusterVersions {
     /** Version from which queues count their dead letters. */
     public static final int DEAD_LETTER_COUNTS = 2;
 
+    /** Version from which the weight of stored values limits the commands and timers that read several of them. */
+    public static final int VALUE_WEIGHTS = 3;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = DEAD_LETTER_COUNTS;
+    public static final int LATEST = VALUE_WEIGHTS;
 
     private ClusterVersions() {}
 

@@ -58,7 +58,7 @@ public final class Limits {
      */
     public static final int DELIVERIES_PER_SESSION = 4_000;
     /**
-     * Approximate maximum size of these deliveries in bytes. All of them return at the same time when the session ends.
+     * Approximate maximum size of these deliveries in bytes.
      */
     public static final long DELIVERY_BYTES_PER_SESSION = 32L << 20;
     /** Maximum number of elements of a list that one command moves or reads. */
@@ -71,7 +71,7 @@ public final class Limits {
     public static final int LIST_PIECE_BYTES = 128 << 10;
     /** Maximum number of rows that a query may request for a page. */
     public static final int PAGE_ROWS = 10_000;
-    /** Size in bytes after which a page takes no further row. */
+    /** Weight in bytes after which a page takes no further row. */
     public static final int PAGE_BYTES = 1 << 20;
     /** Maximum number of cells in a page of an array: each cell has at most ten bytes. */
     public static final int PAGE_CELLS = PAGE_BYTES / 10;
@@ -85,8 +85,14 @@ public final class Limits {
      */
     public static final int VALUE_DEPTH = 30;
 
-    /** Maximum number of parts of a value: elements of lists, and keys and values of maps, at any depth. */
+    /**
+     * Maximum number of parts of a value: elements of lists, and keys and values of maps, at any depth. A command that
+     * stores several values has this limit for their sum.
+     */
     public static final int VALUE_PARTS = 65_536;
+
+    /** Maximum weight of the stored values that one command replaces, acknowledges or returns, in bytes. */
+    public static final int WEIGHT_PER_COMMAND = 8 << 20;
 
     /** Default and maximum of {@code limits.value-bytes}. */
     public static final int VALUE_BYTES = 1 << 20;

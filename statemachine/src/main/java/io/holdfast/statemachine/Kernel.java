@@ -11,7 +11,10 @@ import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Timers;
 import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.rows.MetaRow;
+import io.holdfast.statemachine.store.SnapshotView;
 import io.holdfast.statemachine.store.Store;
+import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.View;
 
 /**
@@ -105,7 +108,30 @@ public final class Kernel implements AutoCloseable {
 
     /** Opens a cursor on the current state, between two entries. It can be read while further entries are applied. */
     public StateCursor openCursor() {
-        return cursors.add(new StateCursor(store.snapshot(), queries, cursors::remove));
+        StoreReader snapshot = store.snapshot();
+        View view = new SnapshotView(snapshot);
+        return cursors.add(new StateCursor(snapshot, () -> view, EntryApplier.meta(view), queries, cursors::remove));
+    }
+
+    /**
+     * Opens a cursor on the state within the current entry. Only {@link ApplyListener#onPosition} may call this method.
+     * The caller closes the cursor.
+     */
+    public StateCursor openCursorAt(ReadContext position) {
+        StoreReader snapshot = store.snapshot();
+        MetaRow meta = applier.meta().toBuilder()
+                .setLogTime(position.now())
+                .setRevision(position.revision())
+                .build();
+        return cursors.add(new StateCursor(snapshot, applier.copyRows(snapshot), meta, queries, cursors::remove));
+    }
+
+    /**
+     * Returns a count of units of work. Within {@link ApplyListener#onPosition}, the difference of two counts is the
+     * work of the queries between them.
+     */
+    public long work() {
+        return applier.work();
     }
 
     /** Waits for the answers that cursors are reading, and closes all cursors. Then the store may be closed. */

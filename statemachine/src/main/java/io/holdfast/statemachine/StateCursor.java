@@ -6,20 +6,21 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.SessionSummary;
-import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.MetaRow;
-import io.holdfast.statemachine.store.SnapshotView;
 import io.holdfast.statemachine.store.StoreReader;
+import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only view of the state between two entries. It answers queries while further entries are applied. The store
- * keeps old versions of rows until the cursor is closed.
+ * Read-only view of the state at one position of the log. It answers queries while further entries are applied. The
+ * store keeps old versions of rows until the cursor is closed.
  *
  * <p>Any thread may use a cursor. {@link #close()} waits for an answer that another thread is reading.
  */
@@ -27,18 +28,30 @@ public final class StateCursor implements AutoCloseable {
     private final StoreReader reader;
     private final QueryHandler queries;
     private final Consumer<StateCursor> onClose;
-    private final ReadContext context;
+    private final Supplier<View> rows;
+    private final long now;
+    private final long revision;
     private final long appliedIndex;
     private final int version;
+    private @Nullable ReadContext context;
     private boolean closed;
 
-    StateCursor(StoreReader reader, QueryHandler queries, Consumer<StateCursor> onClose) {
+    /**
+     * @param rows creates the view of the reader, when a thread first needs it
+     * @param meta the position of the view
+     */
+    StateCursor(
+            StoreReader reader,
+            Supplier<View> rows,
+            MetaRow meta,
+            QueryHandler queries,
+            Consumer<StateCursor> onClose) {
         this.reader = reader;
         this.queries = queries;
         this.onClose = onClose;
-        SnapshotView view = new SnapshotView(reader);
-        MetaRow meta = EntryApplier.meta(view);
-        this.context = new ReadContext(view, meta.getLogTime(), meta.getRevision());
+        this.rows = rows;
+        this.now = meta.getLogTime();
+        this.revision = meta.getRevision();
         this.appliedIndex = meta.getAppliedIndex();
         this.version = ClusterVersions.of(meta.getVersion());
     }
@@ -50,12 +63,12 @@ public final class StateCursor implements AutoCloseable {
 
     /** Returns the revision of the state. */
     public long revision() {
-        return context.revision();
+        return revision;
     }
 
     /** Answers a query from the state; refuses it with CURSOR_LOST if the cursor is closed. */
     public synchronized Answer answer(Query query) {
-        return closed ? QueryRefusals.cursorLost().build() : queries.answer(context, query);
+        return closed ? QueryRefusals.cursorLost().build() : queries.answer(context(), query);
     }
 
     /** Returns the cluster version of the state. */
@@ -70,7 +83,7 @@ public final class StateCursor implements AutoCloseable {
      */
     public synchronized List<SessionSummary> sessions(long after, int limit) {
         requireOpen();
-        return SessionSummaries.page(context, after, limit);
+        return SessionSummaries.page(context(), after, limit);
     }
 
     /**
@@ -91,6 +104,13 @@ public final class StateCursor implements AutoCloseable {
             }
         }
         return page;
+    }
+
+    private ReadContext context() {
+        if (context == null) {
+            context = new ReadContext(rows.get(), now, revision);
+        }
+        return context;
     }
 
     private void requireOpen() {

@@ -66,7 +66,7 @@ class ClusterVersionTest {
 
     @Test
     void deadLetters_areCountedOnlyFromTheirVersionOn() {
-        Script script = new Script().play("""
+        Script script = new Script().version(ClusterVersions.FIRST).play("""
                 a open Q queue deliveries 1 | a created
                 a queue.put Q 'x' 'y'       | a ok
                 a queue.receive Q 2         | a got 1:'x'*1 2:'y'*1

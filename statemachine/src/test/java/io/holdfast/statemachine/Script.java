@@ -4,6 +4,7 @@ package io.holdfast.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
@@ -75,8 +76,15 @@ public final class Script {
     private long term = 1;
     private long time;
     private int work;
+    private int version = ClusterVersions.LATEST;
     private boolean acknowledgesAtOnce;
     private ApplyResult applied;
+
+    /** Sets the cluster version of the next entries. The default is the latest. */
+    public Script version(int clusterVersion) {
+        version = clusterVersion;
+        return this;
+    }
 
     public Kernel kernel() {
         return kernel;
@@ -106,6 +114,7 @@ public final class Script {
         LogEntry entry = LogEntry.newBuilder()
                 .setTimeNanos(timeNanos)
                 .setWork(work)
+                .setVersion(version)
                 .addAllItems(List.of(items))
                 .build();
         applied = kernel.apply(kernel.appliedIndex() + 1, term, entry, ApplyListener.NONE);

@@ -250,6 +250,12 @@ enum EntryCase {
                 .mapToObj(i -> bed.item(session, Commands.remove(dict, i)))
                 .toList());
     }),
+    HEAVY_LARGE(
+            "heavy values: 1000 KiB each",
+            (bed, size) -> HeavyCases.large(bed, size).all()),
+    HEAVY_NESTED(
+            "heavy values: 60,000 parts each",
+            (bed, size) -> HeavyCases.nested(bed, size).all()),
     SMALL_PUTS("1,024 small puts", (bed, size) -> {
         long session = bed.openSession();
         long dict = bed.openObject(session, dict());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.entries;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.OpenObject;
@@ -168,7 +169,8 @@ final class KernelBed implements AutoCloseable {
         Query asked = query.build();
         List<Timing> timings = new ArrayList<>();
         timed(timings, List.of(), (position, context) -> {
-            for (int i = 0; i < LONG_QUERIES_AN_ENTRY; i++) {
+            long before = kernel.work();
+            for (int i = 0; i < LONG_QUERIES_AN_ENTRY && kernel.work() - before < EntryPace.QUERY_UNITS; i++) {
                 requireAnswered(kernel.answer(context, asked));
             }
         });
@@ -195,6 +197,7 @@ final class KernelBed implements AutoCloseable {
         LogEntry entry = LogEntry.newBuilder()
                 .setTimeNanos(++now)
                 .setWork(pace.units())
+                .setVersion(ClusterVersions.LATEST)
                 .addAllItems(items)
                 .build();
         pace.begin();

@@ -162,7 +162,9 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
      * Puts all entries with one command. Other clients see all of them or none.
      *
      * @throws IllegalArgumentException if an entry cannot be stored, or the entries do not fit into one command, which
-     *     carries 2,000 entries and nearly 3 MiB; see {@link #putAll} for more
+     *     carries 2,000 entries, nearly 3 MiB, and 65,536 parts of lists and maps; see {@link #putAll} for more
+     * @throws io.holdfast.client.errors.ResourceExhaustedException if the replaced values weigh more than 8 MiB;
+     *     nothing was changed
      */
     void update(Map<? extends K, ? extends V> map);
 

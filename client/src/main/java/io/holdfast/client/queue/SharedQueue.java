@@ -209,6 +209,9 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
      * Acknowledges deliveries of this queue, with one command for each session in which they were received. If an item
      * of a session cannot be acknowledged, none of that session is, and the method throws the exception of {@link
      * Delivery#ack}.
+     *
+     * @throws io.holdfast.client.errors.ResourceExhaustedException if several items of a session weigh more than 8 MiB
+     *     together; they stay open, so acknowledge fewer at once
      */
     void ackAll(Collection<Delivery<E>> deliveries);
 

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.UnknownFieldSet;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.UnknownFields;
+import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
@@ -109,6 +110,10 @@ final class Admission {
         }
         if (values.entries() > Limits.UPDATE_ENTRIES) {
             return tooMany("update-entries", "entries", values.entries(), Limits.UPDATE_ENTRIES);
+        }
+        int parts = values.stored().size() > 1 ? ValueParts.in(command) : 0;
+        if (parts > Limits.VALUE_PARTS) {
+            return tooMany("value-parts", "parts in its lists and maps", parts, Limits.VALUE_PARTS);
         }
         if (command.getAcknowledgedCount() > Limits.ACKNOWLEDGED_PER_COMMAND) {
             return tooMany(

@@ -4,6 +4,7 @@ package io.holdfast.server.gateway;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.OptionsProto;

@@ -11,6 +11,9 @@ import java.util.function.LongSupplier;
  * <p>The thread that applies entries reports their times. Any thread may read the budget.
  */
 public final class EntryPace {
+    /** Units of work for the queries of an entry after which another thread answers the remaining ones. */
+    public static final long QUERY_UNITS = 6_000;
+
     /** Target for the time to apply one entry. The longest ones take twice as long, with a collection of garbage. */
     static final long ENTRY_NANOS = 20_000_000;
     /** Maximum budget in units of work, for units that take as long as on an idle machine. */

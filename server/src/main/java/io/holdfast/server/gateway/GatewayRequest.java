@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
@@ -31,6 +32,12 @@ sealed interface GatewayRequest {
 
     /** Appends an item to the log. */
     record Append(LogItem item, int bytes, @Nullable WindowShare share) implements GatewayRequest {
+        /** Minimum size of an item whose parts are counted. Counting would slow down smaller items too much. */
+        private static final int COUNTED_BYTES = 512;
+
+        /** Bytes that a part of a value adds. Followers parse all items of an entry, whatever its budget of work. */
+        private static final int PART_BYTES = 12;
+
         Append(LogItem item, int bytes) {
             this(item, bytes, null);
         }
@@ -40,7 +47,10 @@ sealed interface GatewayRequest {
         }
 
         static Append of(LogItem item, WindowShare share) {
-            return new Append(item, item.getSerializedSize(), share);
+            int bytes = item.getSerializedSize();
+            int parts =
+                    bytes < COUNTED_BYTES ? 0 : ValueParts.in(item.getCommand().getCommand());
+            return new Append(item, bytes + PART_BYTES * parts, share);
         }
     }
 

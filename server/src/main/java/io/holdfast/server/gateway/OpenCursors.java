@@ -13,11 +13,13 @@ import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.core.QueryRefusals;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +40,7 @@ final class OpenCursors implements AutoCloseable {
 
     private final ConcurrentHashMap<Long, Open> open = new ConcurrentHashMap<>();
     private final SecureRandom random = new SecureRandom();
-    private final ExecutorService reader;
+    private final ThreadPoolExecutor reader;
 
     private static final class Open {
         final SessionStream stream;
@@ -96,31 +98,67 @@ final class OpenCursors implements AutoCloseable {
 
     /** Answers a query of a cursor on the separate thread, and then releases the share. */
     void query(SessionStream stream, Query query, WindowShare share) {
-        try {
-            reader.execute(() -> {
-                try {
-                    answerAndSend(stream, query);
-                } finally {
-                    share.release();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("cursor query rejected", e);
-            stream.refuse(
-                    "More than " + QUEUED_QUERIES
-                            + " queries of cursors wait on this node, or it is stopping."
-                            + " Request one page after the other.",
-                    true);
+        boolean isAccepted = submit(() -> {
+            try {
+                answerAndSend(stream, query, () -> answer(stream, query));
+            } finally {
+                share.release();
+            }
+        });
+        if (!isAccepted) {
+            refuse(stream);
         }
     }
 
-    private void answerAndSend(SessionStream stream, Query query) {
+    /**
+     * Answers queries from a cursor on the separate thread, and then closes the cursor. The queries count against the
+     * windows of their streams until then.
+     */
+    void answerAll(StateCursor cursor, List<GatewayRequest.QueryRequest> queries) {
+        List<WindowShare> shares = queries.stream()
+                .map(GatewayRequest::share)
+                .filter(Objects::nonNull)
+                .map(WindowShare::copy)
+                .toList();
+        boolean isAccepted = reader.getQueue().size() < CURSORS_PER_NODE
+                && submit(() -> {
+                    try (cursor) {
+                        queries.forEach(
+                                each -> answerAndSend(each.stream(), each.query(), () -> cursor.answer(each.query())));
+                    } finally {
+                        shares.forEach(WindowShare::release);
+                    }
+                });
+        if (!isAccepted) {
+            cursor.close();
+            queries.forEach(each -> refuse(each.stream()));
+        }
+    }
+
+    private boolean submit(Runnable task) {
+        try {
+            reader.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            LOG.debug("cursor query rejected", e);
+            return false;
+        }
+    }
+
+    private static void refuse(SessionStream stream) {
+        if (!stream.isClosed()) {
+            stream.refuse(
+                    "Too many queries of cursors wait on this node, or it is stopping. Request less at once.", true);
+        }
+    }
+
+    private void answerAndSend(SessionStream stream, Query query, Supplier<Answer> read) {
         if (stream.isClosed()) {
             return;
         }
         Answer answer;
         try {
-            answer = answer(stream, query);
+            answer = read.get();
         } catch (RuntimeException e) {
             LOG.error("cursor query failed query={}", query, e);
             answer = QueryRefusals.refused(
@@ -128,6 +166,7 @@ final class OpenCursors implements AutoCloseable {
                             "The server failed to answer this query. The log of the leader has" + " the cause.")
                     .build();
         }
+        stream.times.end(query.getId(), answer);
         if (stream.add(query.getId(), answer)) {
             stream.flush();
         }

@@ -31,6 +31,8 @@ final class RequestBatch implements LogBatch.Listener {
     private final List<CompletableFuture<ApplyResult.CollectionResult>> collections = new ArrayList<>();
     private final List<GatewayRequest.CursorRequest> cursors = new ArrayList<>();
     private final List<PositionedRequest> reads = new ArrayList<>();
+    private final List<GatewayRequest.QueryRequest> deferred = new ArrayList<>();
+    private long queryWork;
     private int answered;
 
     /** Request that reads the state before the item at that position is applied. */
@@ -97,6 +99,10 @@ final class RequestBatch implements LogBatch.Listener {
                 GatewayRequest request = reads.get(answered++).request();
                 runContained(request, () -> answer(request, context));
             }
+            if (!deferred.isEmpty()) {
+                delivery.answerLater(term.kernel().openCursorAt(context), List.copyOf(deferred));
+                deferred.clear();
+            }
             term.pace().resume();
         }
     }
@@ -110,9 +116,18 @@ final class RequestBatch implements LogBatch.Listener {
             read.reader().accept(context);
         } else if (request instanceof GatewayRequest.QueryRequest query
                 && !query.stream().isClosed()) { // else the answer, which may be large, has no receiver
-            delivery.answered(
-                    query.stream(), query.query().getId(), term.kernel().answer(context, query.query()));
+            answerOrDefer(query, context);
         }
+    }
+
+    private void answerOrDefer(GatewayRequest.QueryRequest query, ReadContext context) {
+        if (queryWork >= EntryPace.QUERY_UNITS) {
+            deferred.add(query);
+            return;
+        }
+        long before = term.kernel().work();
+        delivery.answered(query.stream(), query.query().getId(), term.kernel().answer(context, query.query()));
+        queryWork += term.kernel().work() - before;
     }
 
     private void refuse(GatewayRequest request) {

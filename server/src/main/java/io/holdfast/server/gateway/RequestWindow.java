@@ -104,12 +104,18 @@ final class RequestWindow {
             waitingBytes.addAndGet(-next.bytes());
             allWaitingBytes.addAndGet(-next.bytes());
             if (!closed) {
-                inProgressBytes.addAndGet(cost);
-                inProgress.incrementAndGet();
+
                 sizes.forwarded(next.request());
-                target.forward(next.request(), next.bytes(), new WindowShare(this, cost));
+                target.forward(next.request(), next.bytes(), take(cost));
             }
         }
+    }
+
+    /** Takes a share of this window, even if it is full. */
+    WindowShare take(long cost) {
+        inProgressBytes.addAndGet(cost);
+        inProgress.incrementAndGet();
+        return new WindowShare(this, cost);
     }
 
     /**

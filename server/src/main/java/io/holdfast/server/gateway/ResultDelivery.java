@@ -4,6 +4,7 @@ package io.holdfast.server.gateway;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Result;
+import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.QueryRefusals;
 import java.util.ArrayList;
@@ -65,6 +66,13 @@ final class ResultDelivery {
         if (isCurrent(stream) && stream.add(id, answer)) {
             toFlush.add(stream);
         }
+    }
+
+    /** Lets another thread answer queries from the cursor, and close it. */
+    void answerLater(StateCursor position, List<GatewayRequest.QueryRequest> queries) {
+        cursors.answerAll(
+                position,
+                queries.stream().filter(query -> isCurrent(query.stream())).toList());
     }
 
     /** Adds the result of a recall. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
 import java.util.Arrays;

@@ -11,4 +11,9 @@ record WindowShare(RequestWindow window, long cost) {
     void release() {
         window.release(cost);
     }
+
+    /** Returns another share of the same cost, which must be released too. */
+    WindowShare copy() {
+        return window.take(cost);
+    }
 }

@@ -166,7 +166,12 @@ class AdmissionTest {
         command.getListBuilder().getExtendBuilder().addValues(most);
         assertThat(large.admit(command.build()).hasRefused()).isFalse();
 
-        command.getListBuilder().getExtendBuilder().addValues(around);
+        command.getListBuilder().getExtendBuilder().addValues(most);
+        assertThat(large.admit(command.build()).getRefused().getBound())
+                .as("sum")
+                .isEqualTo("value-parts");
+
+        command.getListBuilder().getExtendBuilder().clearValues().addValues(around);
         assertThat(large.admit(command.build()).getRefused().getBound()).isEqualTo("value-parts");
     }
 

@@ -273,18 +273,32 @@ public final class ApplyContext {
 
     // Faults.
 
-    /** Point of an entry to which {@link #undo} returns. */
-    record Savepoint(int rows, ApplyResult.Savepoint result) {}
+    /** Point of an entry to which {@link #rollback} returns. */
+    public static final class Savepoint {
+        private final int rows;
+        private final ApplyResult.Savepoint result;
 
-    Savepoint savepoint() {
+        private Savepoint(int rows, ApplyResult.Savepoint result) {
+            this.rows = rows;
+            this.result = result;
+        }
+    }
+
+    /** Returns the current point of the entry. It is valid until the end of the item. */
+    public Savepoint savepoint() {
         return new Savepoint(rows.mark(), result.savepoint());
     }
 
     /** Undoes all changes since the savepoint, because of a fault that occurs on every node alike. */
     void undo(Savepoint savepoint, String task, RuntimeException fault) {
         LOG.error("fault in the state machine, changes undone index={} task={}", index, task, fault);
-        rows.rollback(savepoint.rows());
-        result.rollback(savepoint.result());
+        rollback(savepoint);
+    }
+
+    /** Undoes all changes since the savepoint. */
+    public void rollback(Savepoint savepoint) {
+        rows.rollback(savepoint.rows);
+        result.rollback(savepoint.result);
     }
 
     /** Returns the outcome of a command that met a fault. */

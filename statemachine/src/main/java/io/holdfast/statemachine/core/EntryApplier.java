@@ -19,9 +19,11 @@ import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
+import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.UnsupportedTableException;
 import io.holdfast.statemachine.store.View;
+import java.util.function.Supplier;
 
 /**
  * Applies the entries of the log, one after the other, to the state in a store.
@@ -67,6 +69,16 @@ public final class EntryApplier {
     /** Returns the committed rows, for the thread that applies. */
     public View view() {
         return rows;
+    }
+
+    /** Returns the units of work of the current entry so far, including the reads of a listener that runs. */
+    public long work() {
+        return rows.work();
+    }
+
+    /** Copies the current rows; see {@link Rows#copy}. */
+    public Supplier<View> copyRows(StoreReader snapshot) {
+        return rows.copy(snapshot);
     }
 
     /**

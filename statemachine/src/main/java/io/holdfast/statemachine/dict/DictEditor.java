@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.MapEntry;
@@ -17,6 +18,7 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
+import io.holdfast.statemachine.values.ValueWeight;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -161,6 +163,11 @@ final class DictEditor {
         released.clear();
     }
 
+    /** Keeps the references of removed and replaced entries, because the command was rolled back. */
+    void keepReferences() {
+        released.clear();
+    }
+
     // Expiry.
 
     private void addExpiry(Value key, DictEntryRow entry) {
@@ -186,9 +193,15 @@ final class DictEditor {
         long contents = dict.getContents();
         Key from = Tables.DICT_EXPIRIES.key(contents, dict.getExpiredTo());
         Key to = Tables.DICT_EXPIRIES.key(contents, context.now() + 1);
+        long weight = 0;
         for (View.Row<DictExpiryRow> due : due(from, to)) {
             Value key = due.row().getKey();
-            remove(key, context.rows().require(Tables.DICT_ENTRIES, entryKey(key)));
+            DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
+            remove(key, entry);
+            weight += ValueWeight.moved(entry.getValue());
+            if (weight >= Limits.PAGE_BYTES && context.version() >= ClusterVersions.VALUE_WEIGHTS) {
+                break;
+            }
         }
         Key end = Tables.DICT_EXPIRIES.key(contents).afterPrefix();
         List<View.Row<DictExpiryRow>> next = context.rows().scan(Tables.DICT_EXPIRIES, from, end, 1);

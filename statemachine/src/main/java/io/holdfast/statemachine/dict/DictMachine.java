@@ -26,6 +26,7 @@ import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
@@ -142,8 +143,17 @@ public final class DictMachine implements KindMachine {
                 return refusal;
             }
         }
+        ApplyContext.Savepoint before = context.savepoint();
+        WeightLimit replaced = new WeightLimit(context);
         for (MapEntry entry : command.getEntriesList()) {
-            entries.put(entry.getKey(), entry.getValue(), ttl.nanos(), entries.find(entry.getKey()));
+            DictEntryRow previous = entries.find(entry.getKey());
+            CommandOutcome tooHeavy = previous == null ? null : replaced.add(previous.getValue());
+            if (tooHeavy != null) { // a check in advance would search for each absent key twice
+                context.rollback(before);
+                entries.keepReferences();
+                return tooHeavy;
+            }
+            entries.put(entry.getKey(), entry.getValue(), ttl.nanos(), previous);
         }
         return CommandOutcome.acknowledged();
     }

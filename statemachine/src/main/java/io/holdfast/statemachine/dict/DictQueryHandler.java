@@ -21,6 +21,7 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
+import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ final class DictQueryHandler {
         DictEntries.Builder entries = DictEntries.newBuilder();
         Key end = Tables.DICT_ORDER.key(dict.getContents()).afterPrefix();
         long after = page.getAfter();
-        int bytes = 0;
+        long bytes = 0;
         while (entries.getEntriesCount() < max && bytes < Limits.PAGE_BYTES) {
             int wanted = Math.min(CHUNK_ROWS, max - entries.getEntriesCount());
             Key from = Tables.DICT_ORDER.key(dict.getContents(), after).next();
@@ -81,7 +82,7 @@ final class DictQueryHandler {
                 MapEntry entry = entry(view, dict, row.row().getKey());
                 entries.addEntries(entry);
                 after = row.key().number(1);
-                bytes += entry.getSerializedSize();
+                bytes += ValueWeight.read(entry.getKey()) + ValueWeight.read(entry.getValue());
                 if (bytes >= Limits.PAGE_BYTES) {
                     break;
                 }

@@ -23,6 +23,7 @@ import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.values.Selection;
 import io.holdfast.statemachine.values.ValueRules;
+import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
 
 /** Answers queries for lists. An answer reads at most one page of elements, and the rest of the last leaf. */
@@ -72,14 +73,18 @@ final class ListQueryHandler {
         long bytes = 0;
         Leaf leaf = NONE;
         for (long place = page.getSkip(); place >= 0 && place < slice.count(); place++) {
-            if (elements.getElementsCount() == page.getLimit() || bytes >= Limits.PAGE_BYTES) {
+            if (elements.getElementsCount() == page.getLimit()) {
                 break;
             }
             long index = slice.at(place);
-            leaf = leaf.has(index) ? leaf : nodes.leafAt(index);
-            Value element = leaf.get(index);
-            elements.addElements(element);
-            bytes += ListNodes.bytes(element);
+            if (!leaf.has(index)) {
+                if (bytes >= Limits.PAGE_BYTES) {
+                    break;
+                }
+                leaf = nodes.leafAt(index);
+                bytes += weight(leaf); // including the elements that a slice skips
+            }
+            elements.addElements(leaf.get(index));
         }
         return answer(ListAnswer.newBuilder().setElements(elements));
     }
@@ -153,6 +158,12 @@ final class ListQueryHandler {
         return answer(ListAnswer.newBuilder().setCounted(counted.setCount(many)));
     }
 
+    private static long weight(Leaf leaf) {
+        return leaf.elements().stream()
+                .mapToLong(element -> ValueWeight.PART + ValueWeight.read(element))
+                .sum();
+    }
+
     /** Counts the elements that a search has read, up to the size of a page. */
     private static final class PageBudget {
         private long elements;
@@ -161,7 +172,7 @@ final class ListQueryHandler {
         /** Counts the elements of a leaf, and returns the leaf. */
         Leaf spend(Leaf leaf) {
             elements += leaf.elements().size();
-            leaf.elements().forEach(element -> bytes += ListNodes.bytes(element));
+            bytes += weight(leaf);
             return leaf;
         }
 

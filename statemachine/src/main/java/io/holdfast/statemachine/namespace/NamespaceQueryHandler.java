@@ -19,6 +19,7 @@ import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ final class NamespaceQueryHandler {
                 : Tables.NAMESPACE_ATTRIBUTES
                         .key(namespace.getContents(), page.getAfter())
                         .next();
-        int bytes = 0;
+        long bytes = 0;
         while (true) {
             int wanted = Math.min(CHUNK_ROWS, page.getLimit() - attributes.getAttributesCount());
             List<View.Row<NamespaceAttributeRow>> rows =
@@ -86,7 +87,9 @@ final class NamespaceQueryHandler {
             for (View.Row<NamespaceAttributeRow> row : rows) {
                 NamespaceAttribute attribute = attribute(row, page.getNamesOnly());
                 attributes.addAttributes(attribute);
-                bytes += attribute.getSerializedSize();
+                // The row contains the value, even if the page has only names.
+                bytes += attribute.getNameBytes().size()
+                        + ValueWeight.read(row.row().getValue());
                 if (bytes >= Limits.PAGE_BYTES || attributes.getAttributesCount() == page.getLimit()) {
                     return answer(NamespaceAnswer.newBuilder().setAttributes(attributes.setNext(attribute.getName())));
                 }

@@ -6,6 +6,7 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.QueueConsumerRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.store.Key;
@@ -79,7 +80,7 @@ final class QueueDeliveries {
         addedBytes = 0;
     }
 
-    /** Returns why these are not distinct deliveries of the session; null if they are. */
+    /** Returns why one command cannot change these deliveries of the session; null if it can. */
     @Nullable
     CommandOutcome refusal(SessionId session, List<Long> orders) {
         if (orders.isEmpty() || orders.size() > Limits.BULK_VALUES) {
@@ -88,14 +89,20 @@ final class QueueDeliveries {
                     "A command can name 1 to " + Limits.BULK_VALUES + " deliveries, not " + orders.size() + ".");
         }
         TreeSet<Long> seen = new TreeSet<>();
+        WeightLimit weight = new WeightLimit(queue.context);
         for (long order : orders) {
-            if (order <= 0
-                    || !seen.add(order)
-                    || queue.context.rows().get(Tables.QUEUE_DELIVERIES, key(session, order)) == null) {
+            QueueItemRow item = order > 0 && seen.add(order)
+                    ? queue.context.rows().get(Tables.QUEUE_DELIVERIES, key(session, order))
+                    : null;
+            if (item == null) {
                 return CommandOutcome.refused(
                         RefusalCode.NOT_HELD,
                         "The session does not have delivery " + Long.toUnsignedString(order)
                                 + ", or the command names it twice. No delivery was changed.");
+            }
+            CommandOutcome tooHeavy = weight.add(item.getValue());
+            if (tooHeavy != null) {
+                return tooHeavy;
             }
         }
         return null;

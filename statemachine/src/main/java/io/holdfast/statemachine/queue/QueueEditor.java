@@ -22,6 +22,7 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
+import io.holdfast.statemachine.values.ValueWeight;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +158,7 @@ final class QueueEditor {
     CommandOutcome take(SessionId session, int requested, boolean deliver) {
         int max = Math.min(requested, Limits.TAKEN_AT_ONCE);
         QueueItems.Builder taken = QueueItems.newBuilder();
-        int bytes = 0;
+        long bytes = 0;
         while (taken.getItemsCount() < max && bytes < Limits.PAGE_BYTES && row.getSize() > 0) {
             // Doubles the number of rows per read, so that few large rows are read in vain.
             int more = Math.max(1, Math.min(taken.getItemsCount(), CHUNK_ROWS));
@@ -170,7 +171,9 @@ final class QueueEditor {
                 remove(order, next.row());
                 QueueItem item = item(order, deliver ? deliver(session, order, next.row()) : next.row());
                 taken.addItems(item);
-                bytes += item.getSerializedSize();
+                bytes += context.version() >= ClusterVersions.VALUE_WEIGHTS
+                        ? ValueWeight.moved(item.getValue())
+                        : item.getSerializedSize();
             }
         }
         deliveries.settle(session);

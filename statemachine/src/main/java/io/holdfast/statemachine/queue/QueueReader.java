@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.QueueFound;
 import io.holdfast.protocol.v1.QueueItem;
@@ -12,6 +13,7 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
+import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
 
 /** Reads the items of a queue in pages. */
@@ -41,13 +43,16 @@ final class QueueReader {
      */
     private static long read(View view, QueueRow queue, long after, int limit, Visitor visitor) {
         long last = after;
-        int bytes = 0;
+        long bytes = 0;
+        boolean isWeighed = view.version() >= ClusterVersions.VALUE_WEIGHTS; // commands search too
         for (int left = limit; left > 0; ) {
             int wanted = Math.min(CHUNK_ROWS, left);
             List<View.Row<QueueItemRow>> rows = from(view, queue, last + 1, wanted);
             for (View.Row<QueueItemRow> row : rows) {
                 last = row.key().number(1);
-                bytes += row.row().getSerializedSize();
+                bytes += isWeighed
+                        ? ValueWeight.read(row.row().getValue())
+                        : row.row().getSerializedSize();
                 if (!visitor.visit(last, row.row()) || bytes >= Limits.PAGE_BYTES) {
                     return last;
                 }

@@ -2,12 +2,15 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +78,17 @@ final class Changes {
         for (Key key : keys) {
             to.accept(key, require(key));
         }
+    }
+
+    /** Returns an action that adds the current changes to other ones. Later changes do not affect it. */
+    Consumer<Changes> copy() {
+        List<Key> changed = new ArrayList<>(changes.keySet());
+        List<Change> rows = new ArrayList<>(changes.values());
+        return other -> {
+            for (int i = 0; i < changed.size(); i++) {
+                other.put(changed.get(i), rows.get(i));
+            }
+        };
     }
 
     void clear() {

@@ -6,6 +6,7 @@ import io.holdfast.protocol.ClusterVersions;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,9 @@ public final class Rows implements View {
     /** Values of a large row that is read per additional unit. Parsing them takes far longer than copying bytes. */
     private static final int READ_VALUES_PER_UNIT = 8;
 
-    private final Store store;
-    private final RowCache cache = new RowCache(CACHE_BYTES);
+    private final StoreReader store;
+    private final Consumer<List<Store.Change>> writer;
+    private final RowCache cache;
     private final Changes changes = new Changes();
     private final List<Undo> undo = new ArrayList<>();
     private int version = ClusterVersions.FIRST;
@@ -38,7 +40,34 @@ public final class Rows implements View {
     private record Undo(Key key, Changes.@Nullable Change before) {}
 
     public Rows(Store store) {
+        this(store, store::write, CACHE_BYTES);
+    }
+
+    private Rows(StoreReader store, Consumer<List<Store.Change>> writer, long cacheBytes) {
         this.store = store;
+        this.writer = writer;
+        this.cache = new RowCache(cacheBytes);
+    }
+
+    /**
+     * Copies the current rows, including the changes since the last commit. This call only copies two arrays. Any
+     * thread may then create views with the supplier.
+     *
+     * @param snapshot a snapshot of the store that was taken since the last commit
+     */
+    public Supplier<View> copy(StoreReader snapshot) {
+        Consumer<Changes> uncommitted = changes.copy();
+        return () -> {
+            Rows copy = new Rows(snapshot, unused -> {}, 0);
+            copy.setVersion(ClusterVersions.LATEST);
+            uncommitted.accept(copy.changes);
+            return copy;
+        };
+    }
+
+    @Override
+    public int version() {
+        return version;
     }
 
     /** Sets the cluster version. Tables of later versions cannot be written. */
@@ -234,7 +263,7 @@ public final class Rows implements View {
     public void commit() {
         List<Store.Change> settled = new ArrayList<>(changes.size());
         changes.forEach((key, change) -> settled.add(settle(key, change.row())));
-        store.write(settled);
+        writer.accept(settled);
         changes.clear();
         undo.clear();
         work = 0;

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ClusterVersions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,15 @@ public interface View {
     }
 
     /** Number of bytes after which {@link #some} returns no further row. */
-    long SOME_BYTES = 2L << 20;
+    long SOME_BYTES = 128 << 10;
+
+    /** The same number before {@link ClusterVersions#VALUE_WEIGHTS}. */
+    long EARLIER_SOME_BYTES = 2L << 20;
+
+    /** Returns the cluster version whose rules apply to reads. Only queries use views without an own version. */
+    default int version() {
+        return ClusterVersions.LATEST;
+    }
 
     /**
      * Returns the first {@code limit} rows from {@code from} (inclusive) to {@code to} (exclusive), in the order of
@@ -40,7 +49,8 @@ public interface View {
      * that there is no row.
      */
     default <R extends MessageLite> List<Row<R>> some(Table<R> table, Key from, Key to, int limit) {
-        return scan(table, from, to, limit, SOME_BYTES);
+        return scan(
+                table, from, to, limit, version() >= ClusterVersions.VALUE_WEIGHTS ? SOME_BYTES : EARLIER_SOME_BYTES);
     }
 
     /** Returns the first {@code limit} rows whose keys begin with {@code prefix}. */

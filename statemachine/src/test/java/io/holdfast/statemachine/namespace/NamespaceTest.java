@@ -150,7 +150,7 @@ class NamespaceTest {
     }
 
     @Test
-    void page_endsWhereItIsLarge_andNamesAloneAreNot() {
+    void page_endsWhereItsRowsAreLarge() {
         SessionId a = script.session("a");
         Value large = Value.newBuilder()
                 .setBinary(ByteString.copyFrom(new byte[Limits.PAGE_BYTES / 2]))
@@ -162,7 +162,7 @@ class NamespaceTest {
         assertThat(page("", 10, false).getNext()).isEqualTo("b");
         assertThat(page("b", 10, false).getAttributesCount()).isEqualTo(1);
         assertThat(page("b", 10, false).getNext()).isEmpty();
-        assertThat(page("", 10, true).getAttributesCount()).isEqualTo(3);
+        assertThat(page("", 10, true).getNext()).isEqualTo("b");
     }
 
     @Test

@@ -71,6 +71,7 @@ final class QueueQueryModel {
                         .mapToInt(TreeMap::size)
                         .sum())
                 .setUnfinished(model.unfinished)
+                .mergeFrom(deadLetters(model))
                 .setConsumersTotal(model.delivered.size())
                 .setGetters(WaitQueueRows.inspection(model.waiting(OperationCase.GET), world))
                 .setPutters(WaitQueueRows.inspection(model.waiting(OperationCase.PUT), world))
@@ -79,5 +80,11 @@ final class QueueQueryModel {
                 .setOwner(WaitQueueRows.owner(session, 0))
                 .setDeliveries(own.size())));
         return right.build();
+    }
+
+    private static QueueInspection deadLetters(QueueState model) {
+        return model.deadLetters == 0
+                ? QueueInspection.getDefaultInstance()
+                : QueueInspection.newBuilder().setDeadLetters(model.deadLetters).build();
     }
 }

@@ -48,6 +48,7 @@ abstract class QueueState extends ObjectModel {
     long inTransit;
 
     long unfinished;
+    long deadLetters;
     /** True if a garbage collection has found the queue unreachable. */
     private boolean condemned;
 
@@ -180,6 +181,7 @@ abstract class QueueState extends ObjectModel {
         if (state == State.CLOSED) {
             drop(item);
         } else if (most > 0 && item.deliveries() >= most) {
+            deadLetters++;
             boolean isGarbage = !references(item.value()).stream().allMatch(world::canBeReferredTo);
             if (!isGarbage && world.object(deadLetter()) instanceof QueueState grave) {
                 world.touched(grave.id);

@@ -3,6 +3,7 @@ package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.core.ApplyListener;
@@ -202,7 +203,10 @@ class RocksStoreTest extends StoreContract {
         kernel.apply(
                 kernel.appliedIndex() + 1,
                 1,
-                LogEntry.newBuilder().addItems(OPEN).build(),
+                LogEntry.newBuilder()
+                        .setVersion(ClusterVersions.LATEST)
+                        .addItems(OPEN)
+                        .build(),
                 ApplyListener.NONE);
     }
 }

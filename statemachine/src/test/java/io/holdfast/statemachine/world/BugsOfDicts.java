@@ -86,9 +86,11 @@ final class BugsOfDicts {
                             return refusal;
                             }
                         }
+                        ApplyContext.Savepoint before = context.savepoint();
+                        WeightLimit replaced = new WeightLimit(context);
                         for (MapEntry entry : command.getEntriesList()) {
                         """,
-                        "return refusal; }"),
+                        "return refusal; } var before = context.savepoint(); var replaced = new WeightLimit(context);"),
                 SeededBug.of(
                         "the contents of a deleted dict are not swept",
                         Set.of(Invariant.NOTHING_LEFT, Invariant.SEMANTICS),

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.world;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Cancel;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.CreateObject;
@@ -81,7 +82,8 @@ final class TrafficGenerator {
         clock += random.oneIn(3) ? 0 : random.oneIn(15) ? random.below(40) : random.below(4);
         LogEntry.Builder entry = LogEntry.newBuilder()
                 .setTimeNanos(random.oneIn(30) ? Math.max(0, clock - random.below(20)) : clock)
-                .setWork(work());
+                .setWork(work())
+                .setVersion(ClusterVersions.LATEST);
         if (random.oneIn(200)) {
             world.term++;
             clients.forEach(client -> client.reconnect(random));

@@ -9,12 +9,14 @@ import io.holdfast.contract.ForeignNull;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -213,5 +215,33 @@ class SharedDictTest {
         UUID id = UUID.randomUUID();
         typed.put(id, 1L);
         assertThat(typed.keySet()).containsExactly(id);
+    }
+
+    @Test
+    void putAll_overLargeValues_takesSeveralCommands_inOrder() {
+        SharedDict<Long, byte[]> dict = shared.client().dict("large-values", Long.class, byte[].class);
+        LongStream.range(0, 12).forEach(key -> dict.put(key, new byte[900_000]));
+        Map<Long, byte[]> small = new LinkedHashMap<>();
+        LongStream.range(0, 2_500).forEach(key -> small.put(key, new byte[1]));
+
+        dict.putAll(small);
+
+        assertThat(List.copyOf(dict.keySet())).isEqualTo(List.copyOf(small.keySet()));
+        assertThat(dict.get(11L)).hasSize(1);
+    }
+
+    @Test
+    void bulkWrites_ofManyParts_takeSeveralCommands() {
+        List<Long> parts = Collections.nCopies(40_000, 1L);
+        var dict = shared.client().dict("many-parts/dict", Long.class, Object.class);
+        var list = shared.client().list("many-parts/list", Object.class);
+        var queue = shared.client().queue("many-parts/queue", Object.class);
+
+        assertThatThrownBy(() -> dict.update(Map.of(1L, parts, 2L, parts))).hasMessageContaining("65536");
+        dict.putAll(Map.of(1L, parts, 2L, parts));
+        list.addAll(List.of(parts, parts));
+        queue.addAll(List.of(parts, parts));
+
+        assertThat(List.of(dict.size(), list.size(), queue.size())).containsOnly(2);
     }
 }

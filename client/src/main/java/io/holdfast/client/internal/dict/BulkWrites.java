@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.dict;
 
+import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.session.SessionLimits;
 import io.holdfast.protocol.v1.MapEntry;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes many entries. */
 record BulkWrites<K, V>(CommandExecutor executor, DictRequests requests, EntryCodec<K, V> codec) {
-    /** Maximum number of commands that {@link #putAll} sends without waiting. Each of them can fill a frame. */
-    private static final int PIPELINED = 4;
-
     /**
      * Returns one command that puts all entries.
      *
@@ -33,33 +30,48 @@ record BulkWrites<K, V>(CommandExecutor executor, DictRequests requests, EntryCo
         return requests.update(entries);
     }
 
-    /** Puts all entries with as few commands as possible. */
+    /** Puts all entries with few commands. It encodes the entries of a command while the previous one is in flight. */
     void putAll(Map<? extends K, ? extends V> map) {
         SessionLimits limits = executor.limits();
-        ArrayDeque<Runnable> underWay = new ArrayDeque<>();
+        Runnable awaitPrevious = () -> {};
         List<MapEntry> entries = new ArrayList<>();
         long bytes = 0;
         for (Map.Entry<? extends K, ? extends V> each : map.entrySet()) {
             MapEntry entry = codec.entry(each);
-            int size = entry.getSerializedSize();
+            long size = entry.getSerializedSize()
+                    + SessionLimits.partBytes(entry.getKey())
+                    + SessionLimits.partBytes(entry.getValue());
             if (!entries.isEmpty() && !limits.fitsUpdate(entries.size() + 1, bytes + size)) {
-                send(entries, underWay);
+                awaitPrevious.run();
+                awaitPrevious = send(List.copyOf(entries));
                 entries.clear();
                 bytes = 0;
             }
             entries.add(entry);
             bytes += size;
         }
+        awaitPrevious.run();
         if (!entries.isEmpty()) {
-            send(entries, underWay);
+            send(entries).run();
         }
-        underWay.forEach(Runnable::run);
     }
 
-    private void send(List<MapEntry> entries, ArrayDeque<Runnable> underWay) {
-        if (underWay.size() == PIPELINED) {
-            underWay.remove().run();
-        }
-        underWay.add(executor.begin(requests.update(entries)));
+    /**
+     * Sends the entries, and returns an action that waits for the outcome. If they replace too large values, the action
+     * sends each half. No later entries may be in flight then, because a dict keeps the order of insertion.
+     */
+    private Runnable send(List<MapEntry> entries) {
+        Runnable awaitOutcome = executor.begin(requests.update(entries));
+        return () -> {
+            try {
+                awaitOutcome.run();
+            } catch (ResourceExhaustedException e) {
+                if (!e.bound().equals("weight-per-command") || entries.size() == 1) {
+                    throw e;
+                }
+                send(entries.subList(0, entries.size() / 2)).run();
+                send(entries.subList(entries.size() / 2, entries.size())).run();
+            }
+        };
     }
 }

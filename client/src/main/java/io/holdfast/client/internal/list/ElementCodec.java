@@ -60,7 +60,7 @@ record ElementCodec<E extends @Nullable Object>(ContentCodec<E> elements, Comman
         int begin = 0;
         long bytes = 0;
         for (int i = 0; i < all.size(); i++) {
-            long more = all.get(i).getSerializedSize();
+            long more = all.get(i).getSerializedSize() + SessionLimits.partBytes(all.get(i));
             if (i > begin && !limits.fitsBulk(i + 1 - begin, bytes + more)) {
                 parts.add(all.subList(begin, i));
                 begin = i;

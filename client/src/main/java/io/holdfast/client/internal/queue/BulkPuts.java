@@ -86,9 +86,9 @@ record BulkPuts<E>(CommandExecutor executor, QueueRequests requests, ContentCode
     private int fitting(List<Value> values, int most) {
         long bound = maxsize == 0 ? most : Math.min(most, maxsize);
         int count = 1;
-        long bytes = bytesOf(values.get(0));
+        long bytes = bytesOf(values.get(0)) + SessionLimits.partBytes(values.get(0));
         while (count < bound && count < values.size()) {
-            bytes += bytesOf(values.get(count));
+            bytes += bytesOf(values.get(count)) + SessionLimits.partBytes(values.get(count));
             if (!executor.limits().fitsBulk(count + 1, bytes)) {
                 return count;
             }

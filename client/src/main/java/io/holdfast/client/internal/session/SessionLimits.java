@@ -4,8 +4,10 @@ package io.holdfast.client.internal.session;
 import static io.holdfast.protocol.Limits.BULK_VALUES;
 import static io.holdfast.protocol.Limits.FRAME_BYTES;
 import static io.holdfast.protocol.Limits.UPDATE_ENTRIES;
+import static io.holdfast.protocol.Limits.VALUE_PARTS;
 
 import io.holdfast.client.internal.codec.WireValues;
+import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Cells;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.Welcome;
@@ -96,6 +98,14 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
         }
         check(key, maxKeyBytes, "key", "for a key");
         return key;
+    }
+
+    /**
+     * Returns the bytes to add for the parts of a value, so that values that {@link #fitsBulk fit} have few enough
+     * parts.
+     */
+    public static long partBytes(Value value) {
+        return (long) ValueParts.of(value) * (FRAME_BYTES / VALUE_PARTS);
     }
 
     /**

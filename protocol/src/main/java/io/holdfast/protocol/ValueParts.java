@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.server.gateway;
+package io.holdfast.protocol;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -12,12 +12,15 @@ import java.util.Map;
  * Counts the parts of values: the elements of lists, and the keys and values of maps, at any depth. A node creates an
  * object for each part whenever it reads the value, so the parts take more time and heap than their bytes suggest.
  */
-final class ValueParts {
+public final class ValueParts {
 
     private ValueParts() {}
 
     /** Returns the parts of a value; 0 unless it is a list or a map. */
-    static int of(Value value) {
+    public static int of(Value value) {
+        if (!value.hasList() && !value.hasMap()) {
+            return 0;
+        }
         int parts = 0;
         for (Value element : value.getList().getElementsList()) {
             parts += 1 + of(element);
@@ -29,7 +32,7 @@ final class ValueParts {
     }
 
     /** Returns the parts of all values in a message. */
-    static int in(Message message) {
+    public static int in(Message message) {
         if (message instanceof Value value) {
             return of(value);
         }
