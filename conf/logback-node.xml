@@ -10,8 +10,6 @@
 
   <logger name="io.holdfast" level="INFO"/>
   <logger name="org.apache.ratis" level="WARN"/>
-  <!-- It logs each failed append, several per second while a node is down; io.holdfast logs that once. -->
-  <logger name="org.apache.ratis.grpc.server.GrpcLogAppender" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
 
   <root level="WARN">

@@ -26,6 +26,7 @@ class ArchitectureTest {
     private static final List<String> LAYERS = List.of(
             ROOT + ".config",
             ROOT + ".metrics",
+            ROOT + ".transport",
             ROOT + ".raft",
             ROOT + ".backup",
             ROOT + ".discovery",

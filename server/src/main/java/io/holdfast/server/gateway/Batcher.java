@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Requests that arrive while earlier batches are in flight form the next batch. So an idle batcher appends at once,
  * and a busy one appends few large entries. One thread appends, so the log has the requests in the order in which they
  * were added.
+ *
+ * <p>A batch that only reads needs no entry (ADR 41). It is alone in flight, so its queries keep their order with
+ * commands.
  */
 final class Batcher implements AutoCloseable {
     /** Maximum of requests in one entry: about as many small commands as the budget of an entry allows. */
@@ -54,11 +57,20 @@ final class Batcher implements AutoCloseable {
     /** True if the last batch was full and left requests in the queue. */
     private boolean overflowed;
 
+    /** True if the next batch must be an entry, even without items. */
+    private boolean entryDue;
+
+    /** Number of requests in the queue that need an entry. */
+    private int queuedForEntry;
+
+    /** True while a batch without an entry is in flight. */
+    private boolean confirming;
+
     private int inFlight;
     private boolean closed;
 
     /** Batch for the log of the current term, and the shares of windows to release after the batch is applied. */
-    private record Filled(ReplicatedLog log, LogBatch batch, List<WindowShare> shares) {}
+    private record Filled(ReplicatedLog log, LogBatch batch, List<WindowShare> shares, boolean isEntry) {}
 
     Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, GatewayMetrics metrics) {
         this.leadership = leadership;
@@ -77,26 +89,36 @@ final class Batcher implements AutoCloseable {
 
     /** Adds a request. It is appended as soon as an entry has room. */
     synchronized void add(GatewayRequest request) {
-        queue.add(request);
-        queuedBytes += request.bytes();
+        enqueue(request);
         if (!held) {
             wake();
         }
     }
 
-    /** Adds a callback. It waits for the next entry, or for {@link #pulse()}. */
+    /** Adds a callback. It waits for the next batch, or for {@link #flush()}. */
     synchronized void addLazily(GatewayRequest.CommitCallback callback) {
         callbacks.add(callback);
     }
 
     /** Adds a request that causes no entry. It keeps its place in the queue, and waits for the next entry. */
     synchronized void addLazily(GatewayRequest.Append request) {
+        enqueue(request);
+    }
+
+    private void enqueue(GatewayRequest request) {
         queue.add(request);
         queuedBytes += request.bytes();
+        queuedForEntry += request.needsEntry() ? 1 : 0;
+    }
+
+    /** Sends the requests and callbacks that wait for the next batch. */
+    synchronized void flush() {
+        wake();
     }
 
     /** Appends an entry, even an empty one. */
     synchronized void pulse() {
+        entryDue = true;
         wake();
     }
 
@@ -110,6 +132,7 @@ final class Batcher implements AutoCloseable {
     synchronized void entryApplied(boolean isBehind, boolean isUnfinished) {
         boolean isReleased = held && !isBehind;
         held = isBehind;
+        entryDue |= isUnfinished;
         if (isUnfinished || (isReleased && !queue.isEmpty())) {
             wake();
         }
@@ -134,6 +157,8 @@ final class Batcher implements AutoCloseable {
         queue.clear();
         callbacks.clear();
         queuedBytes = 0;
+        queuedForEntry = 0;
+        entryDue = false;
         due = false;
         overflowed = false;
         held = false;
@@ -146,7 +171,14 @@ final class Batcher implements AutoCloseable {
         }
     }
 
+    private boolean needsEntry() {
+        return entryDue || held || queuedForEntry > 0;
+    }
+
     private boolean mayAppend() {
+        if (confirming || !needsEntry()) {
+            return inFlight == 0;
+        }
         boolean isFull = overflowed || queuedBytes >= maxBytes || queue.size() >= MAX_REQUESTS;
         return inFlight < maxInFlight && (isFull || inFlight < MAX_IN_FLIGHT_UNTIL_FULL);
     }
@@ -163,33 +195,36 @@ final class Batcher implements AutoCloseable {
 
     private void append(Filled next) {
         long began = System.nanoTime();
-        metrics.appending(next.batch());
+        if (next.isEntry()) {
+            metrics.appending(next.batch());
+        }
         CompletableFuture<Void> unused =
-                appendTo(next.log(), next.batch()).whenComplete((nothing, failure) -> completed(next, began, failure));
+                submit(next).whenComplete((nothing, failure) -> completed(next, began, failure));
     }
 
     /**
      * Converts an exception into a failed future: it must not end the thread, or this leader would append nothing more.
      */
-    private static CompletableFuture<Void> appendTo(ReplicatedLog log, LogBatch batch) {
+    private static CompletableFuture<Void> submit(Filled next) {
         try {
-            return log.append(batch);
+            return next.isEntry() ? next.log().append(next.batch()) : next.log().confirm(next.batch());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private void completed(Filled entry, long began, @Nullable Throwable failure) {
+        if (failure != null) {
+            leadership.endStreams(); // later requests may follow a lost one, and must not be appended
+        } else if (entry.isEntry()) {
+            metrics.applied(System.nanoTime() - began);
+        }
         synchronized (this) {
             inFlight--;
-            if (due) {
+            confirming = false;
+            if (due && mayAppend()) {
                 notifyAll();
             }
-        }
-        if (failure == null) {
-            metrics.applied(System.nanoTime() - began);
-        } else {
-            leadership.endStreams(); // later requests may follow a lost one, and must not be appended
         }
         entry.shares().forEach(WindowShare::release);
     }
@@ -199,7 +234,22 @@ final class Batcher implements AutoCloseable {
         if (term == null) {
             return null;
         }
+        boolean needsEntry = needsEntry();
         RequestBatch next = new RequestBatch(term, delivery);
+        List<WindowShare> shares = fill(next);
+        LogBatch batch = next.toBatch(leadership.version());
+        // Queries must find the effects of timers that are due, for example of an expiry.
+        confirming =
+                !needsEntry && term.kernel().earliestTimer() > batch.entry().getTimeNanos();
+        entryDue = false;
+        overflowed = !queue.isEmpty() && !held;
+        due = overflowed;
+        inFlight++;
+        return new Filled(term.log(), batch, shares, !confirming);
+    }
+
+    /** Moves the callbacks and the first requests to a batch, and returns the shares of these requests. */
+    private List<WindowShare> fill(RequestBatch next) {
         List<WindowShare> shares = new ArrayList<>();
         int bytes = 0;
         int slowQueries = 0;
@@ -216,6 +266,7 @@ final class Batcher implements AutoCloseable {
                 break;
             }
             queue.remove();
+            queuedForEntry -= request.needsEntry() ? 1 : 0;
             bytes += request.bytes();
             next.add(request);
             WindowShare share = request.share();
@@ -227,10 +278,7 @@ final class Batcher implements AutoCloseable {
             }
         }
         queuedBytes -= bytes;
-        overflowed = !queue.isEmpty() && !held;
-        due = overflowed;
-        inFlight++;
-        return new Filled(term.log(), next.toBatch(leadership.version()), shares);
+        return shares;
     }
 
     /**

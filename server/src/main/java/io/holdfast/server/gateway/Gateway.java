@@ -171,6 +171,11 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         return operators;
     }
 
+    /** Confirms the keep-alives that wait. This needs no entry. */
+    public void flush() {
+        batcher.flush();
+    }
+
     /** Appends an entry, even an empty one, so that log time advances and keep-alives are confirmed. */
     public void pulse() {
         batcher.pulse();

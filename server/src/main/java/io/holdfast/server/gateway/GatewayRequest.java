@@ -22,6 +22,11 @@ sealed interface GatewayRequest {
         return false;
     }
 
+    /** Returns whether this request needs a log entry. Other requests need only a confirmed leader. */
+    default boolean needsEntry() {
+        return !(this instanceof QueryRequest || this instanceof StateRead || this instanceof CommitCallback);
+    }
+
     /** Returns the bytes that count against the limits of a batch and of the queue. */
     int bytes();
 
@@ -106,7 +111,7 @@ sealed interface GatewayRequest {
     }
 
     /**
-     * Runs an action when its entry is committed, which confirms that this node still leads. Earlier items may not be
+     * Runs an action when its batch confirms that this node still leads. Earlier items may not be
      * applied yet.
      */
     record CommitCallback(Runnable action) implements GatewayRequest {

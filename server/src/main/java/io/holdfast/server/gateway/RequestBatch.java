@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Contents of one log entry: items to append, and queries to answer at each position between them.
  *
- * <p>One thread fills a batch. Afterwards, the thread that applies entries calls the methods of {@link
+ * <p>One thread fills a batch. Afterwards, the thread that applies or confirms it calls the methods of {@link
  * LogBatch.Listener}.
  */
 final class RequestBatch implements LogBatch.Listener {
@@ -33,6 +33,7 @@ final class RequestBatch implements LogBatch.Listener {
     private final List<PositionedRequest> reads = new ArrayList<>();
     private final List<GatewayRequest.QueryRequest> deferred = new ArrayList<>();
     private long queryWork;
+    private long slowQueryWork;
     private int answered;
 
     /** Request that reads the state before the item at that position is applied. */
@@ -121,13 +122,17 @@ final class RequestBatch implements LogBatch.Listener {
     }
 
     private void answerOrDefer(GatewayRequest.QueryRequest query, ReadContext context) {
-        if (queryWork >= EntryPace.QUERY_UNITS) {
+        // One page must not defer hundreds of small queries, because each position needs a copy of the entry's changes.
+        boolean isSlow = query.isSlow();
+        if (queryWork - (isSlow ? 0 : slowQueryWork) >= EntryPace.QUERY_UNITS) {
             deferred.add(query);
             return;
         }
         long before = term.kernel().work();
         delivery.answered(query.stream(), query.query().getId(), term.kernel().answer(context, query.query()));
-        queryWork += term.kernel().work() - before;
+        long work = term.kernel().work() - before;
+        queryWork += work;
+        slowQueryWork += isSlow ? work : 0;
     }
 
     private void refuse(GatewayRequest request) {
@@ -140,6 +145,11 @@ final class RequestBatch implements LogBatch.Listener {
                                     "The server failed to answer this query. The log of the leader has the cause.")
                             .build());
         }
+    }
+
+    @Override
+    public void confirmed() {
+        delivery.confirmed();
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * Delivers the results of log entries to the streams of the sessions: outcomes, answers, and the ends of sessions. It
  * adds the results of one entry to the next frames of the streams one by one, and sends the frames after the entry.
  *
- * <p>The thread that applies entries calls all methods except {@link #sessionOpening}.
+ * <p>Only the listeners of batches call its methods, one at a time, except {@link #sessionOpening}.
  */
 final class ResultDelivery {
     private final Leadership leadership;
@@ -108,8 +108,7 @@ final class ResultDelivery {
         applied.completions().forEach(this::completed);
         applied.parked().forEach(waiting -> parked(waiting.session(), waiting.sequence()));
         metrics.sessions(applied);
-        toFlush.forEach(SessionStream::flush);
-        toFlush.clear();
+        flush();
         applied.violations().forEach(violation -> {
             SessionStream stream = streams.of(violation.session());
             if (stream != null) {
@@ -121,6 +120,18 @@ final class ResultDelivery {
         batcher.entryApplied(applied.backlog() > 0, applied.isUnfinished());
         flow.endSlowReaders();
         flow.resumeReading();
+    }
+
+    /** Sends the results of a batch that needed no entry. */
+    void confirmed() {
+        flush();
+        flow.endSlowReaders();
+        flow.resumeReading();
+    }
+
+    private void flush() {
+        toFlush.forEach(SessionStream::flush);
+        toFlush.clear();
     }
 
     private void completed(ApplyResult.Completion completion) {

@@ -15,13 +15,14 @@ import org.slf4j.LoggerFactory;
 final class LeaderDuties {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDuties.class);
     private static final long IDLE_PULSE_NANOS = 1_000_000_000;
-    /** Maximum time for which a keep-alive waits for the next entry. */
+    /** Maximum time for which a keep-alive waits for the next batch. */
     private static final long KEEP_ALIVE_NANOS = 40_000_000;
     /** Time between two ticks after which the leader assumes that its process was paused. */
     private static final long PAUSED_NANOS = 1_000_000_000;
 
     private final Gateway gateway;
     private long lastTick = System.nanoTime();
+    private long lastFlush = System.nanoTime();
     private long lastPulse = System.nanoTime();
 
     LeaderDuties(Gateway gateway) {
@@ -53,13 +54,16 @@ final class LeaderDuties {
     }
 
     private void pulse(LeaderTerm serving, long now) {
-        long since = now - lastPulse;
-        boolean timerDue = serving.kernel().earliestTimer() <= serving.clock().now();
-        boolean keepAliveDue = gateway.isWaiting() && since > KEEP_ALIVE_NANOS;
-        boolean idleTooLong = gateway.isIdle() && since > IDLE_PULSE_NANOS;
-        if ((timerDue && gateway.isIdle()) || keepAliveDue || idleTooLong) {
+        long logTime = serving.clock().now();
+        boolean isTimerDue = serving.kernel().earliestTimer() <= logTime && gateway.isIdle();
+        boolean isLogIdle =
+                logTime - serving.kernel().logTime() > IDLE_PULSE_NANOS && now - lastPulse > IDLE_PULSE_NANOS;
+        if (isTimerDue || isLogIdle) {
             lastPulse = now;
             gateway.pulse();
+        } else if (gateway.isWaiting() && now - lastFlush > KEEP_ALIVE_NANOS) {
+            lastFlush = now;
+            gateway.flush();
         }
     }
 }

@@ -23,9 +23,7 @@ final class RatisComponent implements RatisMetricRegistry {
     private static final String DESCRIPTION = "Metric of Apache Ratis";
 
     /** Metrics that alerts and dashboards use. Their names must not change with the version of Ratis. */
-    private static final Map<String, String> STABLE_NAMES = Map.of(
-            "ratis.log_worker.sync_time", "holdfast.log.fsync",
-            "ratis.log_appender.latency", "holdfast.peer.round.trip");
+    private static final Map<String, String> STABLE_NAMES = Map.of("ratis.log_worker.sync_time", "holdfast.log.fsync");
 
     private final MetricRegistryInfo info;
     private final MeterRegistry registry;

@@ -21,7 +21,7 @@ import org.apache.ratis.protocol.RaftPeerId;
  * @param others requests the identities of the other nodes in the configuration
  */
 record FirstStart(NodeConfig config, DataFolder folder, NodeView view, Supplier<List<Identity>> others) {
-    private static final long POLL_MILLIS = 200;
+    private static final long POLL_MILLIS = 100;
 
     /**
      * Waits until the node is a member or can be added, and stores that in its data folder.

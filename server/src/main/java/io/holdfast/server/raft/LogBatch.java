@@ -18,13 +18,18 @@ public final class LogBatch implements Message {
     private final ByteString content;
     private final Listener listener;
 
-    /** Listener of one entry. The thread that applies entries calls it. */
+    /**
+     * Listener of one entry. Its calls never overlap with those of another listener, or with applying another entry.
+     */
     public interface Listener extends ApplyListener {
         @Override
         void onCommitted();
 
         /** Receives the results of the entry. The entry has been applied as far as its budget of work allowed. */
         void applied(ApplyResult applied);
+
+        /** Replaces {@link #applied} for a batch that was confirmed without a log entry. */
+        void confirmed();
 
         @Override
         void onPosition(int position, ReadContext context);

@@ -5,6 +5,7 @@ import io.holdfast.protocol.v1.LogEnd;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.transport.SocketRpc;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.SnapshotAnswer;
 import io.holdfast.statemachine.StateCursor;
@@ -107,7 +108,7 @@ public final class RaftNode implements AutoCloseable {
                 .setGroup(RaftGroup.valueOf(group.id(), peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RaftSettings.of(config, group.storage()))
-                .setParameters(SnapshotRpc.parameters(votes, new PeerRoutes(config)))
+                .setParameters(SocketRpc.parameters(new NodeHooks(config, votes, state.followers(), metrics)))
                 .setStateMachine(state)
                 .build();
         try {
@@ -368,6 +369,7 @@ public final class RaftNode implements AutoCloseable {
     public void close() throws IOException {
         preparing.shutdown();
         mark.close();
+        server.getServerRpc().close(); // Ratis closes it last, and logs an error for each request until then
         server.close();
     }
 }

@@ -2,13 +2,13 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.transport.SocketRpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -25,20 +25,12 @@ final class RaftSettings {
     static RaftProperties of(NodeConfig config, Path storage) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
-        network(properties, config);
+        // The default, gRPC, takes more threads and more processor time for each entry (ADR 40).
+        RaftConfigKeys.Rpc.setType(properties, new SocketRpc());
         elections(properties, config.raft());
         log(properties, config.raft());
         snapshots(properties);
         return properties;
-    }
-
-    private static void network(RaftProperties properties, NodeConfig config) {
-        // The default sends snapshots from the heap, which needs room for all chunks of the last 12 s (ADR 14).
-        RaftConfigKeys.Rpc.setType(properties, new SnapshotRpc());
-        // Without a host, Ratis binds to all interfaces.
-        GrpcConfigKeys.Server.setHost(properties, config.self().raft().host());
-        GrpcConfigKeys.Server.setPort(properties, config.self().raft().port());
-        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(16 * MEBI));
     }
 
     private static void elections(RaftProperties properties, NodeConfig.Raft raft) {
@@ -48,8 +40,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, duration(raft.electionMax()));
         // By default, a leader that stepped down does not stand for election again for 10 s.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, duration(raft.electionMax()));
-        // Until Ratis considers a failed member slow, its appender retries without a pause and uses up to one core. The
-        // default is one minute.
+        // By default, Ratis reports a member that does not respond only after one minute.
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, duration(raft.electionMax()));
         // By default, Ratis closes its server for good after the process was paused for a minute, but the process
         // continues.
@@ -70,12 +61,6 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(64 * MEBI));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(4 * MEBI));
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(8 * MEBI));
-        // By default, the leader sends at most one message per millisecond to a follower, to collect entries. The
-        // gateway itself joins small commands into large entries.
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
-        // By default, the leader waits 1 to 5 s after each of the later steps back in the log of a follower that has
-        // diverged.
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,200, 10ms,1000, 100ms,10000");
         // By default, appends of two streams may be reordered. An append that fails for this reason makes all later
         // ones of that follower fail until the follower restarts (ServerImplUtils.NavigableIndices).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
@@ -94,9 +79,9 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, ENTRIES_KEPT);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        // A follower holds its lock while it writes a chunk, and keeps all outstanding chunks on its heap.
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(4 * MEBI));
-        GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(properties, 4);
+        // A follower holds its lock while it writes a chunk.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(MEBI));
+
         RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(60, TimeUnit.SECONDS));
     }
 

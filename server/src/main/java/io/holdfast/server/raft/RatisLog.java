@@ -1,14 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.server.transport.SocketRpc;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** Appends batches to the Raft log of this node, in the same process. */
@@ -19,7 +27,16 @@ final class RatisLog implements ReplicatedLog {
 
     private final AtomicLong calls = new AtomicLong();
 
-    RatisLog(RaftServer.Division division) {
+    private final long term;
+    private final Consumer<LogBatch> reader;
+
+    /**
+     * @param term the term in which this node leads, and has applied an entry
+     * @param reader lets the listener of a confirmed batch read the state
+     */
+    RatisLog(RaftServer.Division division, long term, Consumer<LogBatch> reader) {
+        this.term = term;
+        this.reader = reader;
         this.division = division;
     }
 
@@ -40,6 +57,25 @@ final class RatisLog implements ReplicatedLog {
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    @Override
+    public CompletableFuture<Void> confirm(LogBatch batch) {
+        DivisionInfo info = division.getInfo();
+        RaftConfiguration members = division.getRaftConf();
+        long last = Math.max(members.getLogEntryIndex(), division.getRaftLog().getNextIndex() - 1);
+        if (last > info.getLastAppliedIndex() || !members.getPreviousPeers().isEmpty()) {
+            return append(batch); // the state or the voters are about to change
+        }
+        List<RaftPeerId> voters =
+                members.getCurrentPeers().stream().map(RaftPeer::getId).toList();
+        BooleanSupplier isLeading = () -> info.isAlive()
+                && info.isLeader()
+                && info.getCurrentTerm() == term
+                && division.getRaftConf().getLogEntryIndex() == members.getLogEntryIndex();
+        return SocketRpc.roundsOf(division)
+                .begin(term, division.getId(), voters, isLeading)
+                .thenRun(() -> reader.accept(batch));
     }
 
     /** Throws the failure that the reply contains, if any. */

@@ -13,4 +13,12 @@ public interface ReplicatedLog {
      * outcome is not certain: the entry may be applied nevertheless.
      */
     CompletableFuture<Void> append(LogBatch batch);
+
+    /**
+     * Confirms that this node still leads, and then lets the listener of a batch without items read the state. The log
+     * may append the batch for this purpose. No other batch may be in flight until the future completes.
+     */
+    default CompletableFuture<Void> confirm(LogBatch batch) {
+        return append(batch);
+    }
 }

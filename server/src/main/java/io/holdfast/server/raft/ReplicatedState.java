@@ -6,6 +6,7 @@ import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.LogEntryParser;
+import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.store.Position;
 import io.holdfast.statemachine.store.RocksStore;
@@ -64,6 +65,9 @@ final class ReplicatedState extends BaseStateMachine {
     private final AtomicLong bytesSinceSnapshot = new AtomicLong();
     /** Lock for the store: opening and closing it needs the write lock, using it needs the read lock. */
     private final ReentrantReadWriteLock storeLock = new ReentrantReadWriteLock();
+
+    /** Lock of the thread that uses the rows of the kernel: to apply an entry, or to answer a confirmed batch. */
+    private final Object rowsLock = new Object();
 
     private volatile LeadershipListener listener;
     private volatile @Nullable Live live;
@@ -212,7 +216,9 @@ final class ReplicatedState extends BaseStateMachine {
                                 ? "an earlier entry could not be applied"
                                 : "a snapshot is being installed; it holds this entry"));
             }
-            apply(now, transaction);
+            synchronized (rowsLock) {
+                apply(now, transaction);
+            }
             return CompletableFuture.completedFuture(Message.EMPTY);
         } catch (IOException | RuntimeException | Error e) {
             // If this replica continued, its state would differ from that of the others.
@@ -255,6 +261,27 @@ final class ReplicatedState extends BaseStateMachine {
             }
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+    }
+
+    /** Lets the listener of a batch without items read the state of the kernel. */
+    private void answer(Kernel kernel, LogBatch batch) {
+        storeLock.readLock().lock();
+        try {
+            synchronized (rowsLock) {
+                if (kernel != kernel() || broken) {
+                    throw new IllegalStateException("the state was closed before the queries were answered");
+                }
+                long now = Math.max(kernel.logTime(), batch.entry().getTimeNanos());
+                batch.listener().onCommitted();
+                batch.listener().onPosition(0, new ReadContext(kernel.view(), now, kernel.revision()));
+                batch.listener().confirmed();
+            }
+        } catch (StoreException | Error e) {
+            fatalErrors.stop("reading the state failed", e);
+            throw e;
+        } finally {
+            storeLock.readLock().unlock();
+        }
     }
 
     /** Returns the reason why the last attempt to take a snapshot failed; empty if it succeeded. */
@@ -376,7 +403,11 @@ final class ReplicatedState extends BaseStateMachine {
     public void notifyLeaderReady() {
         Kernel kernel = kernel();
         if (kernel != null) {
-            listener.leadershipGained(currentTerm(), kernel, new RatisLog(division()));
+            long term = currentTerm();
+            RatisLog log = new RatisLog(division(), term, batch -> answer(kernel, batch));
+            synchronized (rowsLock) {
+                listener.leadershipGained(term, kernel, log);
+            }
         }
     }
 

@@ -61,8 +61,9 @@ class ReadBurstTest {
                 () -> results().filter(Result::hasAnswer).count() == 2 * QUERIES);
         assertThat(results().filter(result -> result.hasAnswer() && result.getId() < QUERIES))
                 .hasSize(QUERIES)
-                .allSatisfy(result ->
-                        assertThat(result.getAnswer().getDict().getValue()).isEqualTo(integer(result.getId())));
+                .allSatisfy(result -> assertThat(
+                                result.getAnswer().getDict().getFound().getValue())
+                        .isEqualTo(integer(result.getId())));
     }
 
     private long openDict() {

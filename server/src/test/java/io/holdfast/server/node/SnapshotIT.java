@@ -15,8 +15,6 @@ import io.holdfast.server.fixture.RawStream;
 import io.holdfast.server.fixture.Requests;
 import io.holdfast.server.fixture.Tally;
 import java.io.IOException;
-import java.lang.management.BufferPoolMXBean;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,14 +112,6 @@ class SnapshotIT {
         }
     }
 
-    /** Returns the bytes of mapped files. Ratis keeps the chunks that it has sent for some seconds. */
-    private static long mappedBytes() {
-        return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                .filter(pool -> pool.getName().equals("mapped"))
-                .mapToLong(BufferPoolMXBean::getTotalCapacity)
-                .sum();
-    }
-
     private boolean said(String what) {
         return List.copyOf(log.list).stream()
                 .anyMatch(event -> event.getFormattedMessage().contains(what));
@@ -134,12 +124,8 @@ class SnapshotIT {
         leaveOneBehind();
         long behind = cluster.status(cluster.leader()).getSnapshotIndex();
 
-        long mapped = mappedBytes();
         cluster.start(away);
-        eventually(
-                "it is sent from mapped files",
-                Duration.ofSeconds(30),
-                () -> mappedBytes() - mapped > VALUES * VALUE_BYTES / 2);
+
         cluster.awaitReady(away);
         assertThat(said("sending snapshot follower=" + away)).isTrue();
         // Another node may lead now, which has not sent the snapshot.

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.transport;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Second connection from the leader to a follower, with its own thread, for requests that must not wait behind entries:
+ * those of {@link LeadershipRounds}, and heartbeats while the follower receives or syncs entries for long.
+ */
+final class ControlLink {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlLink.class);
+
+    /**
+     * Fraction of the minimum election timeout without a reply after which this link sends a heartbeat. The replicator
+     * sends its own after one half.
+     */
+    private static final double HEARTBEAT = 0.55;
+
+    /** Time without a request after which the link is tested, so that a round finds a working connection. */
+    private static final long IDLE_NANOS = 2_000_000_000L;
+
+    private static final long PAUSE_MILLIS = 50;
+
+    private final LogAppender replicator;
+    private final PeerLink link;
+    private final PeerLink entriesLink;
+    private final LeadershipRounds rounds;
+    private final RaftRpcRequestProto termRequest;
+    private final int timeoutMillis;
+    private final Thread thread;
+    private long usedAt = System.nanoTime() - IDLE_NANOS;
+
+    ControlLink(LogAppender replicator, PeerLink link, PeerLink entriesLink, LeadershipRounds rounds) {
+        RaftServer.Division server = replicator.getServer();
+        this.replicator = replicator;
+        this.link = link;
+        this.entriesLink = entriesLink;
+        this.rounds = rounds;
+        this.termRequest = RaftRpcRequestProto.newBuilder()
+                .setReplyId(replicator.getFollowerId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                        server.getMemberId().getGroupId()))
+                .build();
+        this.timeoutMillis = server.properties().maxRpcTimeoutMs();
+        this.thread = new Thread(this::run, "control-" + replicator.getFollowerId());
+        thread.setDaemon(true);
+    }
+
+    RaftRpcRequestProto termRequest() {
+        return termRequest;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        Runnable wake = () -> LockSupport.unpark(thread);
+        rounds.addListener(wake);
+        try {
+            while (replicator.isRunning()) {
+                tryStep();
+            }
+        } finally {
+            rounds.removeListener(wake);
+        }
+    }
+
+    private void tryStep() {
+        try {
+            step();
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("request failed follower={} cause={}", replicator.getFollowerId(), e.toString());
+            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(PAUSE_MILLIS));
+        }
+    }
+
+    private void step() throws IOException {
+        long now = System.nanoTime();
+        entriesLink.abortIfOverdue(now);
+        long heartbeatMillis =
+                (long) (HEARTBEAT * replicator.getServer().properties().minRpcTimeoutMs())
+                        - replicator.getFollower().getLastRpcResponseTime().elapsedTimeMs();
+        // A reply counts only for a round that began before its request was sent.
+        LeadershipRounds.Round round = rounds.waitingFor(replicator.getFollowerId());
+        if (heartbeatMillis <= 0) {
+            replicator.getLeaderState().checkHealth(replicator.getFollower());
+            heartbeat();
+        } else if (round != null || now - usedAt >= IDLE_NANOS) {
+            usedAt = now;
+            long term = TermIndexProto.parseFrom(link.call(FrameType.TERM, termRequest, timeoutMillis))
+                    .getTerm();
+            if (round != null && !round.reply(replicator.getFollowerId(), term)) {
+                replicator.onFollowerTerm(term);
+            }
+        } else {
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(heartbeatMillis));
+        }
+    }
+
+    /** Sends a heartbeat that refers to no entry, and therefore commits none. */
+    private void heartbeat() throws IOException {
+        AppendEntriesRequestProto request =
+                replicator
+                        .getLeaderState()
+                        .newAppendEntriesRequestProto(replicator.getFollower(), List.of(), null, 0)
+                        .toBuilder()
+                        .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                        .build();
+        AppendEntriesReplyProto reply =
+                AppendEntriesReplyProto.parseFrom(link.call(FrameType.APPEND, request, timeoutMillis));
+        replicator.getFollower().updateLastRpcResponseTime();
+        if (reply.getTerm() > request.getLeaderTerm()) {
+            replicator.onFollowerTerm(reply.getTerm());
+        }
+    }
+
+    /** Ends the link, after its replicator has stopped. The current round fails, because it may need this follower. */
+    void stop() {
+        link.close();
+        LockSupport.unpark(thread);
+        rounds.abort(replicator.getFollowerId());
+    }
+}

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.transport;
+
+import io.holdfast.server.config.Endpoint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replicates the log of the leader to one follower.
+ *
+ * <p>One thread sends a request and waits for its reply. The entries that are appended meanwhile form the next request.
+ * So no reply is late or out of order, and the state needs no lock. A {@link ControlLink} sends heartbeats while a
+ * request takes long.
+ */
+final class Replicator extends LogAppenderBase {
+    private static final Logger EVENTS = LoggerFactory.getLogger(Replicator.class);
+
+    /** Size after which a request takes no further entry. */
+    private static final int REQUEST_BYTES = 1 << 20;
+
+    private static final int REQUEST_ENTRIES = 1_024;
+
+    /** Lowest speed of a link with which requests do not time out. */
+    private static final int BYTES_PER_MILLI = 64;
+
+    /** Timeout for a chunk of a snapshot. With the last one, the follower also waits for the readers of its store. */
+    private static final int SNAPSHOT_MILLIS = 30_000;
+
+    private static final int MAX_PAUSE_MILLIS = 50;
+
+    /** Pause after a failed snapshot. The follower deletes the remains meanwhile. */
+    private static final int SNAPSHOT_PAUSE_MILLIS = 1_000;
+
+    /** Number of failures in a row after which the cause is logged. */
+    private static final int LOGGED_FAILURE = 50;
+
+    private final TransportHooks hooks;
+    private final PeerLink link;
+    private final ControlLink control;
+    private final LongConsumer roundTrips;
+    private final long heartbeatNanos;
+    private final int timeoutMillis;
+
+    /** The thread of this replicator while it has nothing to send; otherwise null. */
+    private volatile @Nullable Thread waiting;
+
+    private boolean installing;
+    private long heartbeatAt = System.nanoTime();
+
+    Replicator(
+            RaftServer.Division server,
+            LeaderState leader,
+            FollowerInfo follower,
+            TransportHooks hooks,
+            LeadershipRounds rounds) {
+        super(server, leader, follower);
+        int electionMax = server.properties().maxRpcTimeoutMs();
+        Supplier<Endpoint> address = () -> hooks.addressOf(follower.getPeer());
+        this.hooks = hooks;
+        this.link = new PeerLink(address, electionMax);
+        this.control = new ControlLink(this, new PeerLink(address, electionMax), link, rounds);
+        this.roundTrips = hooks.roundTrips(follower.getId());
+        this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(server.properties().minRpcTimeoutMs() / 2);
+        this.timeoutMillis = 2 * electionMax;
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+        control.start();
+        int failures = 0;
+        while (isRunning()) {
+            if (exchange(failures)) {
+                failures = 0;
+                awaitWork();
+            } else {
+                Thread.sleep(installing ? SNAPSHOT_PAUSE_MILLIS : Math.min(failures, MAX_PAUSE_MILLIS));
+                installing = false;
+                failures++;
+            }
+        }
+    }
+
+    /** Sends the next request or snapshot, and returns whether the follower has accepted it. */
+    private boolean exchange(int failures) {
+        try {
+            if (failures > 0) { // a follower that is down must not make this node read its log or its snapshot
+                link.call(FrameType.TERM, control.termRequest(), timeoutMillis / 2);
+            }
+            SnapshotInfo snapshot = shouldInstallSnapshot();
+            return snapshot != null ? install(snapshot) : append();
+        } catch (IOException | RuntimeException e) { // also if the entries or the snapshot were deleted meanwhile
+            if (failures == LOGGED_FAILURE) {
+                EVENTS.info("replication fails; will retry follower={} cause={}", getFollowerId(), e.toString());
+            }
+            return false;
+        }
+    }
+
+    private boolean append() throws IOException {
+        long next = getFollower().getNextIndex();
+        TermIndex previous = getPrevious(next);
+        if (previous == null && next > 0) {
+            throw new IOException("entry " + (next - 1) + " was purged");
+        }
+        if (previous != null && previous.getTerm() == 0 && !continuesAt(previous)) {
+            return false;
+        }
+        return append(next, previous);
+    }
+
+    /**
+     * Returns whether the committed log of the follower ends with the restored snapshot, which has term 0 (ADR 37).
+     * Otherwise the next request begins at its actual end. Ratis would fail each request with entries instead of
+     * reporting that end.
+     */
+    private boolean continuesAt(TermIndex restored) throws IOException {
+        long committed = probe(restored).getFollowerCommit();
+        getFollower().setNextIndex(Math.min(committed + 1, getRaftLog().getNextIndex()));
+        return committed == restored.getIndex();
+    }
+
+    private boolean append(long next, @Nullable TermIndex previous) throws IOException {
+        FollowerInfo follower = getFollower();
+        List<LogEntryProto> entries = entriesFrom(next);
+        AppendEntriesRequestProto request =
+                getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, 0);
+        long began = System.nanoTime();
+        heartbeatAt = began + heartbeatNanos;
+        follower.updateLastRpcSendTime(entries.isEmpty());
+        AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
+                link.call(FrameType.APPEND, request, timeoutMillis + request.getSerializedSize() / BYTES_PER_MILLI));
+        follower.updateLastRpcResponseTime();
+        switch (reply.getResult()) {
+            case SUCCESS -> {
+                if (!entries.isEmpty()) { // a heartbeat does not show that earlier entries are synced
+                    confirmed(next + entries.size() - 1);
+                    roundTrips.accept(System.nanoTime() - began);
+                } else if (Math.min(next - 1, reply.getFollowerCommit()) > follower.getMatchIndex()) {
+                    confirmed(Math.min(next - 1, reply.getFollowerCommit())); // the reply for these entries was lost
+                }
+                follower.updateCommitIndex(reply.getFollowerCommit());
+                return true;
+            }
+            case INCONSISTENCY ->
+                follower.setNextIndex(
+                        reply.getNextIndex() == next
+                                ? next - 1
+                                : Math.min(reply.getNextIndex(), getRaftLog().getNextIndex()));
+            case NOT_LEADER, UNRECOGNIZED -> onFollowerTerm(reply.getTerm());
+        }
+        return false;
+    }
+
+    private List<LogEntryProto> entriesFrom(long first) throws IOException {
+        List<LogEntryProto> entries = new ArrayList<>();
+        long end = Math.min(getRaftLog().getNextIndex(), first + REQUEST_ENTRIES);
+        int bytes = 0;
+        for (long index = first; index < end && bytes < REQUEST_BYTES; index++) {
+            LogEntryProto entry = getRaftLog().get(index);
+            if (entry == null) {
+                throw new IOException("entry " + index + " was purged");
+            }
+            entries.add(entry);
+            bytes += entry.getSerializedSize();
+        }
+        return entries;
+    }
+
+    private void confirmed(long index) {
+        getFollower().updateNextIndex(index + 1);
+        getFollower().updateMatchIndex(index);
+        getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+    }
+
+    /**
+     * Returns whether the follower has the last entry of a snapshot. Ratis sends each learner a snapshot, but a log
+     * that continues after it would take no further entries.
+     */
+    private boolean hasEntry(TermIndex entry) throws IOException {
+        return probe(entry).getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS;
+    }
+
+    /** Sends a request without entries. */
+    private AppendEntriesReplyProto probe(TermIndex previous) throws IOException {
+        AppendEntriesRequestProto request =
+                getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, 0);
+        return AppendEntriesReplyProto.parseFrom(link.call(FrameType.APPEND, request, timeoutMillis));
+    }
+
+    private boolean install(SnapshotInfo snapshot) throws IOException {
+        if (!hasEntry(snapshot.getTermIndex()) && !send(snapshot)) {
+            return false;
+        }
+        getFollower().setAttemptedToInstallSnapshot();
+        getFollower().setSnapshotIndex(snapshot.getIndex());
+        confirmed(snapshot.getIndex());
+        return true;
+    }
+
+    private boolean send(SnapshotInfo snapshot) throws IOException {
+        installing = true;
+        hooks.sendingSnapshot(getFollower());
+        for (InstallSnapshotRequestProto chunk :
+                newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
+            InstallSnapshotReplyProto reply =
+                    InstallSnapshotReplyProto.parseFrom(link.call(FrameType.SNAPSHOT, chunk, SNAPSHOT_MILLIS));
+            getFollower().updateLastRpcResponseTime();
+            if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
+                break; // the follower has committed all entries of the snapshot
+            }
+            if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
+                onFollowerTerm(reply.getTerm());
+                return false;
+            }
+        }
+        installing = false;
+        return true;
+    }
+
+    /** Waits for an entry, or until a heartbeat is due. */
+    private void awaitWork() {
+        waiting = Thread.currentThread();
+        while (isRunning() && !hasAppendEntries() && heartbeatAt - System.nanoTime() > 0) {
+            LockSupport.parkNanos(this, heartbeatAt - System.nanoTime());
+        }
+        waiting = null;
+    }
+
+    /**
+     * Wakes the thread if it has entries to send. Ratis also calls this for each commit, which the next request
+     * reports.
+     */
+    @Override
+    public void notifyLogAppender() {
+        Thread thread = waiting;
+        if (thread != null && hasAppendEntries()) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    /**
+     * Stops without a wait. The closed links send nothing more, and the thread may be resolving a host name for
+     * seconds.
+     */
+    @Override
+    public CompletableFuture<LifeCycle.State> stopAsync() {
+        link.close();
+        CompletableFuture<LifeCycle.State> unused = super.stopAsync();
+        control.stop();
+        return CompletableFuture.completedFuture(LifeCycle.State.CLOSED);
+    }
+
+    /** Returns 0. Only the read index of Ratis needs the ids of calls, and Holdfast does not use it. */
+    @Override
+    public long getCallId() {
+        return 0;
+    }
+
+    @Override
+    public Comparator<Long> getCallIdComparator() {
+        return Comparator.naturalOrder();
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.transport;
+
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+
+/** Type of the transport, for the settings of Ratis. Ratis creates it by the name of the class. */
+public final class SocketRpc implements RpcType {
+    private static final String HOOKS = TransportHooks.class.getName();
+
+    /** Creates the type. Ratis calls this constructor by reflection. */
+    public SocketRpc() {}
+
+    /** Returns the parameters of a server with this transport. */
+    public static Parameters parameters(TransportHooks hooks) {
+        Parameters parameters = new Parameters();
+        parameters.put(HOOKS, hooks, TransportHooks.class);
+        return parameters;
+    }
+
+    /** Returns the rounds of a server with this transport. */
+    public static LeadershipRounds roundsOf(RaftServer.Division division) {
+        return ((SocketTransport) division.getRaftServer().getServerRpc()).rounds();
+    }
+
+    @Override
+    public String name() {
+        return SocketRpc.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        TransportHooks hooks = parameters.getNonNull(HOOKS, TransportHooks.class);
+        return new ServerFactory() {
+            @Override
+            public RpcType getRpcType() {
+                return SocketRpc.this;
+            }
+
+            @Override
+            public RaftServerRpc newRaftServerRpc(RaftServer server) {
+                return new SocketTransport(server, hooks);
+            }
+
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+                return new Replicator(server, leader, follower, hooks, roundsOf(server));
+            }
+        };
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.transport;
+
+import io.holdfast.server.config.Endpoint;
+import java.io.IOException;
+import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.FollowerInfo;
+
+/** Decisions and reports that the transport leaves to the node. Implementations must be safe for any thread. */
+public interface TransportHooks {
+    /** Handler of vote requests: the server that answers them, or the link that sends them. */
+    interface VoteRequests {
+        /** Returns the reply to a request. */
+        RequestVoteReplyProto request(RequestVoteRequestProto request) throws IOException;
+    }
+
+    /** Returns the address on which this node accepts other nodes. */
+    Endpoint listenAddress();
+
+    /** Returns the address at which this node reaches a peer. */
+    Endpoint addressOf(RaftPeer peer);
+
+    /** Passes this node's request for a vote to the link, or throws if the node may not be elected. */
+    RequestVoteReplyProto sendVote(RequestVoteRequestProto request, VoteRequests link) throws IOException;
+
+    /** Passes another node's request for a vote to the server, or throws if this node may not vote for it. */
+    RequestVoteReplyProto receiveVote(RequestVoteRequestProto request, VoteRequests server) throws IOException;
+
+    /** Reports that this node begins to send a snapshot. */
+    void sendingSnapshot(FollowerInfo follower);
+
+    /** Returns the receiver of the nanoseconds from sending entries to a peer until its reply. */
+    LongConsumer roundTrips(RaftPeerId peer);
+}
