@@ -13,6 +13,7 @@ import io.holdfast.cli.common.CommandGroup;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.node.DownCommand;
 import io.holdfast.cli.node.NodeCommand;
+import io.holdfast.cli.node.PrepareCommand;
 import io.holdfast.cli.node.RecoverCommand;
 import io.holdfast.cli.node.RestoreCommand;
 import io.holdfast.cli.node.UpCommand;
@@ -61,6 +62,7 @@ import picocli.CommandLine.Model.CommandSpec;
             UpCommand.class,
             DownCommand.class,
             NodeCommand.class,
+            PrepareCommand.class,
             StatusCommand.class,
             MemberCommand.class,
             LeaderCommand.class,

@@ -46,6 +46,7 @@ final class ServerProcess {
         if (process != null) {
             throw new ClusterFaultException(member.name() + " already runs");
         }
+        NodeLaunch.prepare(line -> {});
         NodeLaunch launch = new NodeLaunch(config, member).whileStdinOpen();
         plan.jvmOptions().forEach(launch::option);
         String[] prefix = host.prefix().toArray(String[]::new);

@@ -3,6 +3,7 @@ package io.holdfast.cli.node;
 
 import io.holdfast.server.config.MemberConfig;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -11,7 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Creates the command of a node's process, for {@code up}, for the chaos tests and for the demo. */
 public final class NodeLaunch {
@@ -62,12 +67,20 @@ public final class NodeLaunch {
      */
     public ProcessBuilder process(String... prefix) {
         List<String> command = new ArrayList<>(List.of(prefix));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(java());
         command.add("-Dholdfast.data=" + member.data());
         command.addAll(read("jvm.options"));
         if (Runtime.version().feature() >= 24) {
             command.addAll(read("jvm-24.options"));
         }
+        Set<String> classPath = new LinkedHashSet<>();
+        ClassArchive.of(classPath())
+                .filter(archive -> Files.exists(archive.file()))
+                .ifPresent(archive -> {
+                    command.add("-XX:SharedArchiveFile=" + archive.file());
+                    classPath.addAll(archive.jars());
+                });
+        classPath.addAll(classPath());
         command.addAll(options);
         String more = System.getenv("HOLDFAST_JAVA_OPTS");
         if (more != null && !more.isBlank()) {
@@ -78,8 +91,36 @@ public final class NodeLaunch {
         ProcessBuilder process = new ProcessBuilder(command);
         // The class path is passed in the environment, because as an argument it would hide the others in the output of
         // `ps`.
-        process.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        process.environment().put("CLASSPATH", String.join(File.pathSeparator, classPath));
         return process;
+    }
+
+    /**
+     * Creates the archive of classes with which nodes start faster, unless this was attempted before. Blocks for about
+     * 10 s then.
+     */
+    public static void prepare(Consumer<String> report) {
+        Optional<ClassArchive> archive = ClassArchive.of(classPath());
+        try {
+            if (archive.isPresent()
+                    && Files.isWritable(archive.get().file().resolveSibling("."))
+                    && !archive.get().isAttempted()) {
+                report.accept("archiving the classes of a node, so that it starts faster; this is needed once");
+                archive.get().create();
+            }
+        } catch (IOException e) {
+            // Nodes also run without an archive. `holdfast prepare` reports the cause.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    static List<String> classPath() {
+        return List.of(System.getProperty("java.class.path").split(File.pathSeparator));
     }
 
     private static List<String> read(String name) {

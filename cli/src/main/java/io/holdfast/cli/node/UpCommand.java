@@ -51,6 +51,7 @@ public final class UpCommand extends Subcommand {
     public Integer call() {
         ClusterConfig config = option.read();
         config.warnings().forEach(this::warn);
+        NodeLaunch.prepare(this::warn);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         List<StartLock> locks = new ArrayList<>();
         try (ClusterConnection cluster = ClusterConnection.to(config)) {

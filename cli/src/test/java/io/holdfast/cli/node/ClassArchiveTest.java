@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClassArchiveTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void classesInFolders_haveNoArchive() {
+        assertThat(ClassArchive.of(List.of("cli/target/classes", "other.jar"))).isEmpty();
+    }
+
+    @Test
+    void failedTraining_leavesNoArchive_andIsRepeatedOnlyForOtherJars() throws IOException {
+        Path jar = Files.createFile(folder.resolve("holdfast-cli-1.jar"));
+        ClassArchive archive =
+                ClassArchive.of(List.of("classes", jar.toString())).orElseThrow();
+        assertThat(archive.isAttempted()).isFalse();
+
+        assertThatThrownBy(archive::create).hasMessageContaining("node.jsa.log");
+
+        assertThat(archive.file()).doesNotExist();
+        assertThat(archive.isAttempted()).isTrue();
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+        assertThat(archive.isAttempted()).isFalse();
+    }
+}
