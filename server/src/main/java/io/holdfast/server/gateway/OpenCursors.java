@@ -19,6 +19,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,10 +37,14 @@ final class OpenCursors implements AutoCloseable {
     /** Maximum number of queries that wait for the thread. */
     private static final int QUEUED_QUERIES = 8_192;
 
+    /** Maximum number of batches with deferred queries. Each one keeps the rows that its entry has changed. */
+    static final int DEFERRING_BATCHES = 16;
+
     private static final long UNUSED_NANOS = 60_000_000_000L;
 
     private final ConcurrentHashMap<Long, Open> open = new ConcurrentHashMap<>();
     private final SecureRandom random = new SecureRandom();
+    private final AtomicInteger deferringBatches = new AtomicInteger();
     private final ThreadPoolExecutor reader;
 
     private static final class Open {
@@ -110,26 +115,35 @@ final class OpenCursors implements AutoCloseable {
         }
     }
 
+    /** Returns whether {@link #answerAll} may be called. Only one thread at a time may use both methods. */
+    boolean hasRoom() {
+        return deferringBatches.get() < DEFERRING_BATCHES && reader.getQueue().size() < CURSORS_PER_NODE;
+    }
+
     /**
      * Answers queries from a cursor on the separate thread, and then closes the cursor. The queries count against the
      * windows of their streams until then.
+     *
+     * @param isFirst whether these are the first deferred queries of their batch
      */
-    void answerAll(StateCursor cursor, List<GatewayRequest.QueryRequest> queries) {
+    void answerAll(StateCursor cursor, List<GatewayRequest.QueryRequest> queries, boolean isFirst) {
+        int batches = isFirst ? 1 : 0;
         List<WindowShare> shares = queries.stream()
                 .map(GatewayRequest::share)
                 .filter(Objects::nonNull)
                 .map(WindowShare::copy)
                 .toList();
-        boolean isAccepted = reader.getQueue().size() < CURSORS_PER_NODE
-                && submit(() -> {
-                    try (cursor) {
-                        queries.forEach(
-                                each -> answerAndSend(each.stream(), each.query(), () -> cursor.answer(each.query())));
-                    } finally {
-                        shares.forEach(WindowShare::release);
-                    }
-                });
+        deferringBatches.addAndGet(batches);
+        boolean isAccepted = submit(() -> {
+            try (cursor) {
+                queries.forEach(each -> answerAndSend(each.stream(), each.query(), () -> cursor.answer(each.query())));
+            } finally {
+                deferringBatches.addAndGet(-batches);
+                shares.forEach(WindowShare::release);
+            }
+        });
         if (!isAccepted) {
+            deferringBatches.addAndGet(-batches);
             cursor.close();
             queries.forEach(each -> refuse(each.stream()));
         }

@@ -10,7 +10,9 @@ import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.store.StoreException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,12 @@ import org.slf4j.LoggerFactory;
 final class RequestBatch implements LogBatch.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBatch.class);
 
+    /**
+     * Work for the queries of one stream after which the stream ends, if they cannot be deferred. A window with correct
+     * estimates admits less.
+     */
+    private static final long STREAM_UNITS = 2 * EntryPace.QUERY_UNITS;
+
     private final LeaderTerm term;
     private final ResultDelivery delivery;
     private final LogEntry.Builder entry = LogEntry.newBuilder();
@@ -32,6 +40,10 @@ final class RequestBatch implements LogBatch.Listener {
     private final List<GatewayRequest.CursorRequest> cursors = new ArrayList<>();
     private final List<PositionedRequest> reads = new ArrayList<>();
     private final List<GatewayRequest.QueryRequest> deferred = new ArrayList<>();
+    /** Work of each stream's queries that should have been deferred. */
+    private final Map<SessionStream, Long> excessWork = new HashMap<>();
+
+    private boolean hasDeferred;
     private long queryWork;
     private long slowQueryWork;
     private int answered;
@@ -101,7 +113,8 @@ final class RequestBatch implements LogBatch.Listener {
                 runContained(request, () -> answer(request, context));
             }
             if (!deferred.isEmpty()) {
-                delivery.answerLater(term.kernel().openCursorAt(context), List.copyOf(deferred));
+                delivery.answerLater(term.kernel().openCursorAt(context), List.copyOf(deferred), !hasDeferred);
+                hasDeferred = true;
                 deferred.clear();
             }
             term.pace().resume();
@@ -123,16 +136,25 @@ final class RequestBatch implements LogBatch.Listener {
 
     private void answerOrDefer(GatewayRequest.QueryRequest query, ReadContext context) {
         // One page must not defer hundreds of small queries, because each position needs a copy of the entry's changes.
-        boolean isSlow = query.isSlow();
-        if (queryWork - (isSlow ? 0 : slowQueryWork) >= EntryPace.QUERY_UNITS) {
+        if (queryWork - (query.isSlow() ? 0 : slowQueryWork) < EntryPace.QUERY_UNITS) {
+            answerNow(query, context);
+        } else if (!deferred.isEmpty() || delivery.canAnswerLater()) {
             deferred.add(query);
-            return;
+        } else if (excessWork.getOrDefault(query.stream(), 0L) < STREAM_UNITS) {
+            excessWork.merge(query.stream(), answerNow(query, context), Long::sum);
+        } else {
+            query.stream().refuse("Too many large reads wait on this node. Request less at once.", true);
         }
+    }
+
+    /** Answers a query on this thread, and returns its units of work. */
+    private long answerNow(GatewayRequest.QueryRequest query, ReadContext context) {
         long before = term.kernel().work();
         delivery.answered(query.stream(), query.query().getId(), term.kernel().answer(context, query.query()));
         long work = term.kernel().work() - before;
         queryWork += work;
-        slowQueryWork += isSlow ? work : 0;
+        slowQueryWork += query.isSlow() ? work : 0;
+        return work;
     }
 
     private void refuse(GatewayRequest request) {

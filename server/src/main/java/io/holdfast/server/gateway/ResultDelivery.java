@@ -68,11 +68,21 @@ final class ResultDelivery {
         }
     }
 
-    /** Lets another thread answer queries from the cursor, and close it. */
-    void answerLater(StateCursor position, List<GatewayRequest.QueryRequest> queries) {
+    /** Returns whether the other thread has room for {@link #answerLater}. */
+    boolean canAnswerLater() {
+        return cursors.hasRoom();
+    }
+
+    /**
+     * Lets another thread answer queries from the cursor, and close it.
+     *
+     * @param isFirst whether these are the first deferred queries of their batch
+     */
+    void answerLater(StateCursor position, List<GatewayRequest.QueryRequest> queries, boolean isFirst) {
         cursors.answerAll(
                 position,
-                queries.stream().filter(query -> isCurrent(query.stream())).toList());
+                queries.stream().filter(query -> isCurrent(query.stream())).toList(),
+                isFirst);
     }
 
     /** Adds the result of a recall. */

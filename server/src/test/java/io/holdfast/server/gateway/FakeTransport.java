@@ -14,6 +14,9 @@ class FakeTransport<T> extends FakeServerCall<T> {
     /** Exception that sending a frame throws; null for none. */
     volatile Throwable broken;
 
+    /** Action that runs before a frame is sent. It may block the sending thread. */
+    volatile Runnable beforeSend = () -> {};
+
     volatile boolean ready = true;
     /** True if the transport accepts only one frame until {@link #drain}. */
     volatile boolean slow;
@@ -30,6 +33,7 @@ class FakeTransport<T> extends FakeServerCall<T> {
 
     @Override
     public void onNext(T frame) {
+        beforeSend.run();
         Throwable thrown = broken;
         if (thrown instanceof Error error) {
             throw error;

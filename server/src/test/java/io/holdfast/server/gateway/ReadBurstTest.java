@@ -17,13 +17,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests a batch whose queries take more work than the applying thread may spend on them. */
+@Timeout(60)
 class ReadBurstTest {
     private static final int QUERIES = 20;
 
@@ -39,17 +42,13 @@ class ReadBurstTest {
 
     @Test
     void laterQueries_leaveTheApplyingThread_andKeepTheirPositions() {
-        long dict = openDict();
-        Value.Builder heavy = Value.newBuilder();
-        heavy.getListBuilder().addAllElements(Collections.nCopies(20_000, integer(1)));
-        apply(List.of(put(dict, 0, heavy.build())));
-        List<GatewayRequest> burst = new ArrayList<>();
-        IntStream.range(0, QUERIES).forEach(i -> burst.add(get(100 + i, dict, 0)));
+        long dict = openDictWithHeavyValue();
+        List<GatewayRequest> burst = heavyGets(stream, dict, QUERIES);
         AtomicLong work = new AtomicLong();
         burst.add(new GatewayRequest.StateRead(context -> work.set(leader.kernel.work())));
         for (int i = 0; i < QUERIES; i++) {
             burst.add(put(dict, 1, integer(i)));
-            burst.add(get(i, dict, 1));
+            burst.add(get(stream, i, dict, 1));
         }
 
         apply(burst);
@@ -58,19 +57,64 @@ class ReadBurstTest {
         eventually(
                 "all are answered",
                 Duration.ofSeconds(30),
-                () -> results().filter(Result::hasAnswer).count() == 2 * QUERIES);
-        assertThat(results().filter(result -> result.hasAnswer() && result.getId() < QUERIES))
+                () -> results(client).filter(Result::hasAnswer).count() == 2 * QUERIES);
+        assertThat(results(client).filter(result -> result.hasAnswer() && result.getId() < QUERIES))
                 .hasSize(QUERIES)
                 .allSatisfy(result -> assertThat(
                                 result.getAnswer().getDict().getFound().getValue())
                         .isEqualTo(integer(result.getId())));
     }
 
+    @Test
+    void whenTheOtherThreadIsBehind_onlyAStreamWithManyHeavyQueriesEnds() {
+        long dict = openDictWithHeavyValue();
+        FakeClient stalled = new FakeClient();
+        FakeClient bystander = new FakeClient();
+        SessionStream stalling = leader.greet(stalled);
+        SessionStream light = leader.greet(bystander);
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        stalled.beforeSend = resumed::join;
+        try {
+            for (int i = 0; i < OpenCursors.DEFERRING_BATCHES; i++) {
+                List<GatewayRequest> burst = heavyGets(stream, dict, 3);
+                burst.add(get(i == 0 ? stalling : stream, i, dict, 1));
+                apply(burst);
+            }
+            assertThat(stream.isClosed()).isFalse();
+            List<GatewayRequest> burst = heavyGets(stream, dict, QUERIES);
+            burst.add(get(light, 1, dict, 1));
+
+            apply(burst);
+
+            assertThat(stream.isClosed()).isTrue();
+            assertThat(light.isClosed()).isFalse();
+            assertThat(results(bystander)).singleElement().matches(Result::hasAnswer);
+        } finally {
+            resumed.complete(null);
+        }
+        eventually("the thread has room again", Duration.ofSeconds(30), leader.gateway.delivery::canAnswerLater);
+    }
+
+    /** Returns a dict in which a read of key 0 takes 2,500 units of work. */
+    private long openDictWithHeavyValue() {
+        long dict = openDict();
+        Value.Builder heavy = Value.newBuilder();
+        heavy.getListBuilder().addAllElements(Collections.nCopies(20_000, integer(1)));
+        apply(List.of(put(dict, 0, heavy.build())));
+        return dict;
+    }
+
+    private static List<GatewayRequest> heavyGets(SessionStream from, long dict, int count) {
+        List<GatewayRequest> gets = new ArrayList<>();
+        IntStream.range(0, count).forEach(i -> gets.add(get(from, 100 + i, dict, 0)));
+        return gets;
+    }
+
     private long openDict() {
         Command.Builder open = Command.newBuilder();
         open.getOpenBuilder().setName("dict").getParametersBuilder().setDict(DictParameters.getDefaultInstance());
         apply(List.of(append(open)));
-        return results()
+        return results(client)
                 .findFirst()
                 .orElseThrow()
                 .getOutcome()
@@ -79,8 +123,8 @@ class ReadBurstTest {
                 .getObject();
     }
 
-    private Stream<Result> results() {
-        return List.copyOf(client.frames).stream().flatMap(frame -> frame.getResults().getResultsList().stream());
+    private static Stream<Result> results(FakeClient of) {
+        return List.copyOf(of.frames).stream().flatMap(frame -> frame.getResults().getResultsList().stream());
     }
 
     private void apply(List<GatewayRequest> requests) {
@@ -105,10 +149,10 @@ class ReadBurstTest {
         return append(put);
     }
 
-    private GatewayRequest get(long id, long dict, long key) {
+    private static GatewayRequest get(SessionStream from, long id, long dict, long key) {
         Query.Builder get = Query.newBuilder().setId(id);
         get.getDictBuilder().setObject(dict).getGetBuilder().setKey(integer(key));
-        return new GatewayRequest.QueryRequest(get.build(), stream, 1);
+        return new GatewayRequest.QueryRequest(get.build(), from, 1);
     }
 
     private static Value integer(long number) {
