@@ -181,7 +181,7 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         batcher.pulse();
     }
 
-    /** Returns whether a keep-alive or an acknowledgement waits for the next entry. */
+    /** Returns whether a keep-alive or an acknowledgement waits for the next batch. */
     public boolean isWaiting() {
         return batcher.isWaiting();
     }

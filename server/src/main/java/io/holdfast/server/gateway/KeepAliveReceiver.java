@@ -15,14 +15,14 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives keep-alives, over the stream of the session or over a separate stream. It answers each one after an entry
- * that the leader appended later is committed.
+ * Receives keep-alives, over the stream of the session or over a separate stream. It answers each one after a
+ * majority has confirmed a later batch.
  *
  * <p>The open streams of a node are bounded: one for each session, and {@link UnopenedStreams} limits the streams
  * without a message.
  */
 final class KeepAliveReceiver {
-    /** Maximum number of keep-alives of one stream that wait for an entry. The Java client also remembers no more. */
+    /** Maximum number of keep-alives of one stream that wait for a batch. The Java client also remembers no more. */
     static final int UNANSWERED = 64;
 
     private final Batcher batcher;
@@ -33,10 +33,10 @@ final class KeepAliveReceiver {
 
     /** Stream that receives keep-alives. */
     interface Source {
-        /** Returns the permits for its keep-alives that wait for an entry, {@link #UNANSWERED} in total. */
+        /** Returns the permits for its keep-alives that wait for a batch, {@link #UNANSWERED} in total. */
         Semaphore unanswered();
 
-        /** Answers a keep-alive whose entry has been committed. The thread that applies entries calls this method. */
+        /** Answers a keep-alive whose batch is confirmed. It must not block. */
         void answer(long nonce);
     }
 

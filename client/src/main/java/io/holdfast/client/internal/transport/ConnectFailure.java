@@ -31,9 +31,7 @@ public final class ConnectFailure {
                     : "no connection (" + cause.getMessage() + ")";
         }
         return switch (status.getCode()) {
-            case UNIMPLEMENTED ->
-                "not a Holdfast client port: a gRPC server answers that does not have this service, as on a node's "
-                        + "Raft port";
+            case UNIMPLEMENTED -> "not a Holdfast client port: a gRPC server answers that does not have this service";
             case DEADLINE_EXCEEDED -> step.unanswered();
             default ->
                 step == ConnectProgress.Step.OPEN

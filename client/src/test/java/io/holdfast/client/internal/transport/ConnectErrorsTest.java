@@ -197,7 +197,7 @@ class ConnectErrorsTest {
             String address = "127.0.0.1:" + server.getPort();
             assertThat(failure(address))
                     .contains(address + ": not a Holdfast client port: a gRPC server answers that does not have this "
-                            + "service, as on a node's Raft port (");
+                            + "service (");
         } finally {
             server.shutdownNow();
         }
