@@ -33,6 +33,7 @@
     <module>test-cluster</module>
     <module>cli</module>
     <module>chaos-tests</module>
+    <module>bench/driver</module>
     <module>bench</module>
     <module>jackson</module>
     <module>telemetry</module>
@@ -46,6 +47,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
+    <lint>all,-processing</lint>
 
     <!-- Libraries of nodes and clients -->
     <ratis.version>3.3.0</ratis.version>
@@ -73,7 +75,18 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <ap-loader.version>4.5-13</ap-loader.version>
     <apiguardian.version>1.1.2</apiguardian.version>
+
+    <!-- Systems that `bin/holdfast bench` compares with. Later versions of Hazelcast have no free CP subsystem. -->
+    <zookeeper.version>3.9.5</zookeeper.version>
+    <curator.version>5.9.0</curator.version>
+    <snappy.version>1.1.10.5</snappy.version>
+    <dropwizard-metrics.version>4.2.25</dropwizard-metrics.version>
+    <jetcd.version>0.8.7</jetcd.version>
+    <hazelcast.version>5.4.0</hazelcast.version>
+    <redisson.version>4.7.0</redisson.version>
+    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 
     <!-- The checks. Error Prone 2.42.0 is the last that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -428,7 +441,7 @@
               <id>default-compile</id>
               <configuration>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing</arg>
+                  <arg>-Xlint:${lint}</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -441,7 +454,7 @@
               <id>default-testCompile</id>
               <configuration>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing</arg>
+                  <arg>-Xlint:${lint}</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -624,6 +637,18 @@
   </build>
 
   <profiles>
+    <!-- The drivers of other systems, each with its own class path. `bin/holdfast bench` builds them. -->
+    <profile>
+      <id>peers</id>
+      <modules>
+        <module>bench/peers/zookeeper</module>
+        <module>bench/peers/etcd</module>
+        <module>bench/peers/hazelcast</module>
+        <module>bench/peers/redis</module>
+        <module>bench/peers/jgroups</module>
+      </modules>
+    </profile>
+
     <!-- mvn -q -Pquick package: builds nodes and clients without checks and tests. -->
     <profile>
       <id>quick</id>

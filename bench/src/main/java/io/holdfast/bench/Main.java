@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench;
 
+import io.holdfast.bench.compare.CompareCommand;
 import io.holdfast.bench.entries.EntriesCommand;
 import java.time.Duration;
 import picocli.CommandLine;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Spec;
         description = "Measures a Holdfast cluster from one client process.",
         mixinStandardHelpOptions = true,
         subcommands = {
+            CompareCommand.class,
             ClosedLoopCommand.Adds.class,
             ClosedLoopCommand.Locks.class,
             ClosedLoopCommand.Dict.class,

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * The child processes of this JVM. None outlives it: a shutdown hook kills them. If this JVM is killed without running
  * its hooks, their standard input closes, and they halt by themselves.
  */
-final class Children {
+public final class Children {
     private static final long KILL_SECONDS = 10;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -22,7 +22,7 @@ final class Children {
 
     private Children() {}
 
-    static Process start(ProcessBuilder builder) {
+    public static Process start(ProcessBuilder builder) {
         try {
             Process process = builder.start();
             RUNNING.add(process);
@@ -33,7 +33,7 @@ final class Children {
     }
 
     /** Kills the process with SIGKILL, and waits until it has ended. */
-    static void kill9(Process process) {
+    public static void kill9(Process process) {
         process.destroyForcibly();
         awaitEnd(process, KILL_SECONDS);
     }
@@ -53,7 +53,7 @@ final class Children {
     }
 
     /** Sends a signal that Java has no method for, such as {@code STOP} or {@code CONT}. */
-    static void signal(Process process, String signal) {
+    public static void signal(Process process, String signal) {
         try {
             SystemCommand.run("kill", "-" + signal, Long.toString(process.pid()));
         } catch (IOException e) {

@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** Builder for HTML and XML that escapes all inserted values. */
-final class Markup {
+public final class Markup {
 
     private final StringBuilder text = new StringBuilder();
 
     /** Appends formatted markup. Arguments are escaped unless they are numbers or markup. */
     @FormatMethod
-    Markup add(String format, Object... arguments) {
+    public Markup add(String format, Object... arguments) {
         Object[] escaped = Arrays.stream(arguments)
                 .map(each -> each instanceof Number || each instanceof Markup ? each : escape(each.toString()))
                 .toArray();

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.driver;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+
+/** Client of one system. Safe for any thread. */
+public interface Driver {
+    /** Blocking call. Only one thread runs it at a time, except a put. */
+    interface Call {
+        /** Runs the call once. */
+        void run() throws Exception;
+    }
+
+    /** Two calls that belong together, such as acquire and release. */
+    record Pair(Call first, Call second) implements Call {
+        @Override
+        public void run() throws Exception {
+            first.run();
+            second.run();
+        }
+    }
+
+    /**
+     * Opens an object for one caller. The call of a lock must be a {@link Pair}.
+     *
+     * @throws UnsupportedOperationException if the system lacks the operation
+     */
+    Call open(Operation operation, String name) throws Exception;
+
+    /** Returns the call of {@link Operation#QUEUE} or {@link Operation#BULK}. */
+    static Call queue(Operation operation, BlockingQueue<byte[]> queue) {
+        List<byte[]> items = Collections.nCopies(Operation.BULK_ITEMS, new byte[Operation.VALUE_BYTES]);
+        return operation == Operation.QUEUE
+                ? new Pair(() -> queue.add(items.get(0)), () -> check(queue.poll() != null))
+                : new Pair(
+                        () -> queue.addAll(items),
+                        () -> check(queue.drainTo(new ArrayList<>(), items.size()) == items.size()));
+    }
+
+    /** Fails a call that has a wrong result, so that it is not counted. */
+    static void check(boolean isRight) {
+        if (!isRight) {
+            throw new IllegalStateException("the call returned a wrong result");
+        }
+    }
+}

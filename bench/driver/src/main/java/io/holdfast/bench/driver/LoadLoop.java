@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.driver;
+
+import java.util.LongSummaryStatistics;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Calls of all callers in one window.
+ *
+ * <p>In a closed loop, each caller begins a call when its previous one has ended. In an open loop, the calls have a
+ * schedule, and a latency counts from the scheduled time. So a stall also counts for the calls that it delays, which
+ * avoids coordinated omission.
+ */
+final class LoadLoop {
+    private final Time time;
+    private final long begin;
+    private final long end;
+    private final long intervalNanos;
+    private final Histogram latencies = new ConcurrentHistogram(TimeUnit.HOURS.toNanos(1), 3);
+    private final AtomicLong scheduled = new AtomicLong();
+    private long rounds;
+
+    /** Source of time, in nanoseconds. */
+    interface Time {
+        default long now() {
+            return System.nanoTime();
+        }
+
+        default void await(long deadline) {
+            while (deadline - now() > 0) {
+                LockSupport.parkNanos(deadline - now());
+            }
+        }
+    }
+
+    /** @param rate calls per second of all callers; 0 for a closed loop */
+    LoadLoop(Time time, long nanos, long rate) {
+        this.time = time;
+        this.begin = time.now();
+        this.end = begin + nanos;
+        this.intervalNanos = rate == 0 ? 0 : Math.max(1, 1_000_000_000 / rate);
+    }
+
+    /**
+     * Runs the calls of one caller, and returns their number.
+     *
+     * @param inRounds whether all callers must make the same number of calls, as the parties of a barrier
+     */
+    long run(Driver.Call call, boolean inRounds) throws Exception {
+        for (long calls = 0; ; calls++) {
+            long start =
+                    intervalNanos == 0 || inRounds ? time.now() : begin + scheduled.getAndIncrement() * intervalNanos;
+            if (inRounds ? !hasRound(calls) : start - end >= 0) {
+                return calls;
+            }
+            time.await(start);
+            call.run();
+            latencies.recordValue(time.now() - start);
+        }
+    }
+
+    private synchronized boolean hasRound(long round) {
+        if (round == rounds && time.now() - end < 0) {
+            rounds++;
+        }
+        return round < rounds;
+    }
+
+    /** Returns the result, after all callers have ended. */
+    Window window(LongSummaryStatistics calls) {
+        return new Window(Math.max(time.now(), end) - begin, calls.getMin(), calls.getMax(), latencies);
+    }
+}

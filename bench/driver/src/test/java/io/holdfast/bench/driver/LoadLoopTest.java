@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class LoadLoopTest {
+    private static final long MILLI = 1_000_000;
+
+    private long now;
+    private final LoadLoop.Time time = new LoadLoop.Time() {
+        @Override
+        public long now() {
+            return now;
+        }
+
+        @Override
+        public void await(long deadline) {
+            now = Math.max(now, deadline);
+        }
+    };
+
+    /** Runs one second in which the first call takes 500 ms, and each other one 1 ms. */
+    private Window stall(long rate) throws Exception {
+        LoadLoop loop = new LoadLoop(time, 1_000 * MILLI, rate);
+        long calls = loop.run(() -> now += now == 0 ? 500 * MILLI : MILLI, false);
+        return Window.decode(
+                loop.window(LongStream.of(calls).summaryStatistics()).encode());
+    }
+
+    @Test
+    void closedLoop_countsAStallOnce() throws Exception {
+        Window window = stall(0);
+
+        assertThat(window.rate()).isEqualTo(501);
+        assertThat(window.millisAt(99)).isBetween(1.0, 1.01);
+    }
+
+    @Test
+    void openLoop_countsAStallForEachDelayedCall() throws Exception {
+        Window window = stall(100);
+
+        assertThat(window.rate()).isEqualTo(100);
+        assertThat(window.millisAt(90)).as("the 11th call: 500 + 10 - 100 ms").isBetween(410.0, 411.0);
+    }
+
+    @Test
+    void lateParty_completesAllRoundsOfTheOthers() throws Exception {
+        LoadLoop loop = new LoadLoop(time, 5 * MILLI, 0);
+
+        assertThat(loop.run(() -> now += MILLI, true)).isEqualTo(5);
+        assertThat(loop.run(() -> now += MILLI, true)).isEqualTo(5);
+    }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.etcd;
+
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
+import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.op.Cmp;
+import io.etcd.jetcd.op.CmpTarget;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.PutOption;
+import io.etcd.jetcd.support.Observers;
+import io.holdfast.bench.driver.Driver;
+import io.holdfast.bench.driver.DriverMain;
+import io.holdfast.bench.driver.Operation;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+/** Driver of etcd with jetcd. An increment is a read and a compare-and-set. */
+public final class EtcdDriver implements Driver {
+    private static final ByteSequence VALUE = ByteSequence.from(new byte[Operation.VALUE_BYTES]);
+
+    /** TTL of a lease: the default of etcd's client for Go. */
+    private static final long TTL_SECONDS = 60;
+
+    private final Client client;
+    private final KV store;
+
+    private EtcdDriver(String addresses) {
+        client = Client.builder()
+                .endpoints(Stream.of(addresses.split(","))
+                        .map(address -> "http://" + address)
+                        .toArray(String[]::new))
+                .build();
+        store = client.getKVClient();
+    }
+
+    /** Serves a comparison. The argument contains the addresses of the nodes. */
+    public static void main(String[] arguments) {
+        DriverMain.serve(() -> new EtcdDriver(arguments[0]));
+    }
+
+    @Override
+    public Driver.Call open(Operation operation, String name) throws Exception {
+        ByteSequence key = ByteSequence.from(name, StandardCharsets.UTF_8);
+        store.put(key, VALUE).get();
+        GetOption read = GetOption.builder()
+                .withSerializable(operation == Operation.STALE)
+                .build();
+        return switch (operation) {
+            case LOCK, CONTENDED -> lock(key);
+            case ADD -> () -> increment(key);
+            case PUT -> () -> store.put(key, VALUE).get();
+            case READ -> () -> Driver.check(store.get(key, read).get().getCount() == 1);
+            case STALE -> () -> store.get(key, read).get();
+            case SEMAPHORE, QUEUE, BULK, BARRIER -> throw new UnsupportedOperationException(operation.toString());
+        };
+    }
+
+    /** Uses one lease for each caller, because callers with the same lease would share the lock. */
+    private Driver.Call lock(ByteSequence name) throws Exception {
+        long lease = client.getLeaseClient().grant(TTL_SECONDS).get().getID();
+        client.getLeaseClient().keepAlive(lease, Observers.observer(renewed -> {}));
+        ByteSequence[] held = {name};
+        return new Driver.Pair(
+                () -> held[0] = client.getLockClient().lock(name, lease).get().getKey(),
+                () -> client.getLockClient().unlock(held[0]).get());
+    }
+
+    private void increment(ByteSequence key) throws Exception {
+        KeyValue before = store.get(key).get().getKvs().get(0);
+        byte[] sum =
+                new BigInteger(before.getValue().getBytes()).add(BigInteger.ONE).toByteArray();
+        Driver.check(store.txn()
+                .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.modRevision(before.getModRevision())))
+                .Then(Op.put(key, ByteSequence.from(sum), PutOption.DEFAULT))
+                .commit()
+                .get()
+                .isSucceeded());
+    }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Driver of one system that Holdfast is compared with. */
+@NullMarked
+package io.holdfast.bench.jgroups;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.zookeeper;
+
+import io.holdfast.bench.driver.Driver;
+import io.holdfast.bench.driver.DriverMain;
+import io.holdfast.bench.driver.Operation;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.curator.RetryPolicy;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
+import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
+import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
+import org.apache.curator.retry.RetryForever;
+
+/** Driver of ZooKeeper with the recipes of Curator. A party enters and leaves a double barrier. */
+public final class ZooKeeperDriver implements Driver {
+    private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
+
+    private static final RetryPolicy RETRY = new RetryForever(100);
+
+    private final CuratorFramework client;
+
+    private ZooKeeperDriver(String addresses) throws InterruptedException {
+        client = CuratorFrameworkFactory.newClient(addresses, RETRY);
+        client.start();
+        client.blockUntilConnected();
+    }
+
+    /** Serves a comparison. The argument contains the addresses of the nodes. */
+    public static void main(String[] arguments) {
+        DriverMain.serve(() -> new ZooKeeperDriver(arguments[0]));
+    }
+
+    @Override
+    public Driver.Call open(Operation operation, String name) throws Exception {
+        String path = "/" + name;
+        client.create().orSetData().forPath(path, VALUE);
+        return switch (operation) {
+            case LOCK, CONTENDED -> {
+                var lock = new InterProcessMutex(client, path);
+                yield new Driver.Pair(lock::acquire, lock::release);
+            }
+            case SEMAPHORE -> {
+                var semaphore = new InterProcessSemaphoreV2(client, path, 1);
+                yield () -> semaphore.acquire().close();
+            }
+            case ADD -> {
+                var counter = new DistributedAtomicLong(client, path + "/value", RETRY);
+                yield () -> Driver.check(counter.increment().succeeded());
+            }
+            case PUT -> () -> client.setData().forPath(path, VALUE);
+            // The sync is asynchronous, and the session orders the read after it.
+            case READ -> new Driver.Pair(() -> client.sync().forPath(path), read(path));
+            case STALE -> read(path);
+            case QUEUE -> {
+                var queue = new SimpleDistributedQueue(client, path);
+                yield new Driver.Pair(() -> queue.offer(VALUE), () -> Driver.check(queue.poll() != null));
+            }
+            case BARRIER -> barrier(path);
+            case BULK -> throw new UnsupportedOperationException(operation.toString());
+        };
+    }
+
+    private Driver.Call read(String path) {
+        return () -> Driver.check(client.getData().forPath(path).length == VALUE.length);
+    }
+
+    /** Uses a new path for each round: a fast party must not enter while others still leave. */
+    private Driver.Call barrier(String path) {
+        AtomicLong round = new AtomicLong();
+        return () -> {
+            var barrier =
+                    new DistributedDoubleBarrier(client, path + "/" + round.incrementAndGet(), Operation.CONTENDERS);
+            barrier.enter();
+            barrier.leave();
+        };
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.compare;
+
+import io.holdfast.bench.driver.Operation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Measures two systems in turn, so that a change in the speed of the machine affects both. */
+record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm, Report report) {
+    private static final long IDLE_MILLIS = 10_000;
+
+    void measure(Load load, long millis) throws IOException {
+        List<Sample> first = new ArrayList<>();
+        List<Sample> second = new ArrayList<>();
+        for (int i = 0; i < pairs; i++) {
+            first.add(ours.measure(load, millis));
+            second.add(theirs.measure(load, millis));
+        }
+        report.add(ours.product, load, first);
+        report.add(theirs.product, load, second);
+        report.add(new Comparison(
+                theirs.product,
+                load.toString(),
+                load.isLatency(),
+                figures(load, first),
+                figures(load, second),
+                Math.max(others(first), others(second)),
+                isWarm));
+    }
+
+    private static List<Double> figures(Load load, List<Sample> samples) {
+        return samples.stream()
+                .map(Sample::window)
+                .map(window -> load.isLatency() ? window.millisAt(50) : window.rate())
+                .toList();
+    }
+
+    private static double others(List<Sample> samples) {
+        return samples.stream()
+                .mapToDouble(sample -> sample.usage().othersShare())
+                .average()
+                .orElseThrow();
+    }
+
+    /** Measures the processor time of both systems while their clients are connected and make no calls. */
+    void measureIdle() throws IOException, InterruptedException {
+        Usage first = ours.usage();
+        Usage second = theirs.usage();
+        TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
+        report.addIdle(ours.product, ours.usage().since(first), IDLE_MILLIS);
+        report.addIdle(theirs.product, theirs.usage().since(second), IDLE_MILLIS);
+    }
+
+    /** Measures a fault. Its processes change, so the share of other programs is that of the second before. */
+    void measure(Outage outage) throws IOException, InterruptedException {
+        if (!outage.appliesTo(theirs.product)) {
+            report.note(outage + " is not measured for " + theirs.product);
+            return;
+        }
+        List<Double> first = new ArrayList<>();
+        List<Double> second = new ArrayList<>();
+        List<Sample> before = new ArrayList<>();
+        for (int i = 0; i < pairs; i++) {
+            first.add(inject(outage, ours, before));
+            second.add(inject(outage, theirs, before));
+        }
+        report.add(new Comparison(theirs.product, outage.toString(), true, first, second, others(before), isWarm));
+    }
+
+    private double inject(Outage outage, Deployment cluster, List<Sample> before)
+            throws IOException, InterruptedException {
+        before.add(cluster.measure(new Load(Operation.PUT, 1, 100), 1_000));
+        double millis = outage.measure(cluster);
+        report.add(cluster.product, outage, millis);
+        return millis;
+    }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.compare;
+
+import io.holdfast.bench.driver.Operation;
+import io.holdfast.cli.node.NodeLaunch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Compares Holdfast with one peer after the other. Both clusters run, and take turns under load. */
+@Command(
+        name = "compare",
+        mixinStandardHelpOptions = true,
+        showDefaultValues = true,
+        description = "Compares Holdfast with other systems on this machine, in alternating windows. Needs Linux.")
+public final class CompareCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(names = "--peers", split = ",", paramLabel = "NAME", description = "The other systems.")
+    private Set<Product> peers = EnumSet.complementOf(EnumSet.of(Product.HOLDFAST));
+
+    @Option(names = "--ops", split = ",", paramLabel = "NAME", description = "The operations.")
+    private Set<Operation> operations = EnumSet.allOf(Operation.class);
+
+    @Option(names = "--callers", split = ",", paramLabel = "N", description = "The numbers of calling threads.")
+    private List<Integer> callers = List.of(1, 16, 64, 256);
+
+    @Option(
+            names = "--outages",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Faults to measure last: ${COMPLETION-CANDIDATES}.")
+    private Set<Outage> outages = EnumSet.noneOf(Outage.class);
+
+    @Option(names = "--rate", paramLabel = "N", description = "Calls per second of an open loop; 0 for a closed loop.")
+    private long rate;
+
+    @Option(names = "--pairs", paramLabel = "N", description = "The number of windows of each system for each load.")
+    private int pairs = 4;
+
+    @Option(names = "--window", paramLabel = "MILLIS", description = "The length of a window.")
+    private long windowMillis = 2_000;
+
+    @Option(names = "--profile", description = "Records flame graphs of Holdfast for each load.")
+    private boolean isProfiled;
+
+    @Option(names = "--quick", description = "Tries the setup: 6 s of warm-up, two short pairs, and no verdicts.")
+    private boolean isQuick;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        checkOptions();
+        Path folder = Files.createDirectories(Path.of(
+                "bench/results",
+                "compare-"
+                        + Instant.now()
+                                .truncatedTo(ChronoUnit.SECONDS)
+                                .toString()
+                                .replace(":", "")));
+        NodeLaunch.prepare(System.err::println);
+        Report report = new Report(folder);
+        boolean isComplete = true;
+        try {
+            for (Product peer : peers) {
+                isComplete &= compare(peer, folder.resolve(peer.toString()), report);
+            }
+        } finally {
+            System.out.println("Report: " + report.write().toAbsolutePath());
+        }
+        return isComplete ? 0 : 1;
+    }
+
+    private void checkOptions() {
+        if (peers.contains(Product.HOLDFAST)) {
+            throw new ParameterException(
+                    spec.commandLine(), "Holdfast always runs; name only other systems with --peers.");
+        }
+        if (Collections.min(callers) < 1 || pairs < 2 || rate < 0 || windowMillis < 100 || windowMillis > 60_000) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Use at least 1 caller, at least 2 pairs, a rate from 0, and a window of 100 to 60000 ms.");
+        }
+        if (isQuick) {
+            pairs = 2;
+            windowMillis = 200;
+        }
+    }
+
+    private List<Load> loads(Product peer) {
+        return operations.stream()
+                .filter(peer::supports)
+                .flatMap(operation -> operation.isContended()
+                        ? Stream.of(new Load(operation, Operation.CONTENDERS, 0))
+                        : callers.stream().map(count -> new Load(operation, count, rate)))
+                .toList();
+    }
+
+    /**
+     * Returns false if a system has failed. Each peer meets a new cluster of Holdfast, so that both are equally warm.
+     */
+    private boolean compare(Product peer, Path folder, Report report) throws InterruptedException {
+        List<Load> loads = loads(peer);
+        if (peer.missing().isPresent() || loads.isEmpty()) {
+            report.note(peer + " is left out: " + peer.missing().orElse("its driver has none of the operations"));
+            return true;
+        }
+        report.note(peer + ": " + peer.setup);
+        try (Deployment ours = new Deployment(Product.HOLDFAST, folder);
+                Deployment theirs = new Deployment(peer, folder)) {
+            theirs.start();
+            boolean isWarm = WarmUp.run(theirs, loads, isQuick);
+            ours.start();
+            isWarm &= WarmUp.run(ours, loads, isQuick);
+            measure(new Alternation(ours, theirs, pairs, isWarm, report), loads);
+            return true;
+        } catch (IOException e) {
+            report.note("The comparison with " + peer + " has failed: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** Measures the outages last, because a restarted node is cold. */
+    private void measure(Alternation turns, List<Load> loads) throws IOException, InterruptedException {
+        for (Load load : loads) {
+            turns.measure(load, windowMillis);
+        }
+        if (!isQuick) {
+            turns.measureIdle();
+        }
+        if (isProfiled) {
+            for (Load load : loads) {
+                turns.report().addProfiles(load, FlameGraphs.record(turns.ours(), load));
+            }
+        }
+        for (Outage outage : outages) {
+            turns.measure(outage);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.compare;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import one.profiler.AsyncProfilerLoader;
+
+/**
+ * Records CPU profiles of the leader, a follower and the client with async-profiler. The profiler slows them down, so
+ * it runs after all measured windows.
+ */
+final class FlameGraphs {
+    private static final long WINDOW_MILLIS = 5_000;
+
+    private FlameGraphs() {}
+
+    /** Runs one window, and returns the page of each role. A file with its collapsed stacks is beside each page. */
+    static Map<String, Path> record(Deployment cluster, Load load) throws IOException, InterruptedException {
+        Map<String, Long> processes = processes(cluster);
+        for (long process : processes.values()) {
+            // Unlike perf events, this timer needs no privileges.
+            AsyncProfilerLoader.executeProfiler("start", "-e", "ctimer", "-i", "2ms", Long.toString(process));
+        }
+        cluster.run(load, WINDOW_MILLIS);
+        Map<String, Path> pages = new LinkedHashMap<>();
+        for (Map.Entry<String, Long> process : processes.entrySet()) {
+            String name = load.operation() + "-" + load.callers() + "-" + process.getKey();
+            Path page = cluster.layout.folder().resolve(name + ".html");
+            write("stop", page, process.getValue());
+            write("dump", page.resolveSibling(name + ".collapsed"), process.getValue());
+            pages.put(process.getKey(), page);
+        }
+        return pages;
+    }
+
+    private static Map<String, Long> processes(Deployment cluster) throws IOException, InterruptedException {
+        int leader = cluster.leader();
+        Map<String, Long> processes = new LinkedHashMap<>();
+        processes.put("leader", cluster.pid(leader));
+        processes.put("follower", cluster.pid((leader + 1) % cluster.product.nodes));
+        processes.put("client", cluster.client().process.pid());
+        return processes;
+    }
+
+    private static void write(String action, Path file, long process) throws IOException {
+        AsyncProfilerLoader.executeProfiler(action, "-f", file.toString(), Long.toString(process));
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.compare;
+
+import io.holdfast.bench.driver.Driver;
+import io.holdfast.bench.driver.DriverMain;
+import io.holdfast.bench.driver.Operation;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.value.Typecode;
+
+/** Driver of Holdfast. All callers share one client. */
+public final class HoldfastDriver implements Driver {
+    private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
+
+    private final HoldfastClient client;
+
+    private HoldfastDriver(String addresses) {
+        client = HoldfastClient.connect(addresses);
+    }
+
+    /** Serves a comparison. The argument contains the addresses of the nodes. */
+    public static void main(String[] arguments) {
+        DriverMain.serve(() -> new HoldfastDriver(arguments[0]));
+    }
+
+    @Override
+    public Driver.Call open(Operation operation, String name) {
+        return switch (operation) {
+            case LOCK, CONTENDED -> {
+                var lock = client.lock(name);
+                LockHandle[] held = new LockHandle[1];
+                yield new Driver.Pair(() -> held[0] = lock.acquire(), () -> held[0].release());
+            }
+            case SEMAPHORE -> {
+                var semaphore = client.semaphore(name, 1);
+                yield new Driver.Pair(semaphore::acquire, semaphore::release);
+            }
+            case ADD -> {
+                var counter = client.value(name, Typecode.INT64, 0L);
+                yield () -> counter.addAndGet(1L);
+            }
+            case PUT, READ, STALE -> entry(operation, client.dict(name, String.class, byte[].class));
+            case QUEUE, BULK -> Driver.queue(operation, client.queue(name, byte[].class));
+            case BARRIER -> client.barrier(name, Operation.CONTENDERS)::await;
+        };
+    }
+
+    private static Driver.Call entry(Operation operation, SharedDict<String, byte[]> dict) {
+        dict.put("key", VALUE);
+        if (operation == Operation.PUT) {
+            return () -> dict.put("key", VALUE);
+        }
+        return operation == Operation.READ
+                ? () -> Driver.check(dict.get("key") != null)
+                : () -> dict.stale().get("key");
+    }
+}

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.compare;
+
+import io.holdfast.bench.driver.Operation;
+import io.holdfast.cli.node.NodeLaunch;
+import io.holdfast.server.config.ConfigReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Compared system, with its default settings, except that each one that can sync does so for every write. */
+enum Product {
+    HOLDFAST("compare.HoldfastDriver", 3, "three nodes, synced") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            Path config = at.folder().resolve("holdfast.yaml");
+            if (!Files.exists(config)) {
+                Files.writeString(
+                        config,
+                        "cluster: bench\nnodes:\n"
+                                + Layout.each(
+                                        "\n",
+                                        i -> "  n%d: {client: %s, raft: %s, http: %s, data: n%d}"
+                                                .formatted(
+                                                        i, at.address(i, 0), at.address(i, 1), at.address(i, 2), i)));
+            }
+            return new NodeLaunch(config, ConfigReader.read(config).requireMember("n" + node)).process();
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return at.get(node, 2, "/health/ready").startsWith("HTTP/1.1 200");
+        }
+
+        @Override
+        boolean leads(Layout at, int node) {
+            return at.get(node, 2, "/metrics").lines().anyMatch(line -> line.matches("holdfast_leader\\b.* 1.0"));
+        }
+    },
+    ZOOKEEPER("zookeeper.ZooKeeperDriver", 3, "three nodes, synced; a read is sync and get, without a quorum") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            Path data = Files.createDirectories(at.folder().resolve("n" + node));
+            Files.writeString(data.resolve("myid"), Integer.toString(node + 1));
+            Path config = Files.write(
+                    data.resolve("zoo.cfg"),
+                    List.of(
+                            "tickTime=2000",
+                            "initLimit=10",
+                            "syncLimit=5",
+                            "admin.enableServer=false",
+                            "dataDir=" + data,
+                            "clientPortAddress=127.0.0.1",
+                            "clientPort=" + at.port(node, 0),
+                            Layout.each(
+                                    "\n", i -> "server." + (i + 1) + "=" + at.address(i, 1) + ":" + at.port(i, 2))));
+            return java("org.apache.zookeeper.server.quorum.QuorumPeerMain", config.toString());
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return at.probe(node, 0, "srvr").contains("Mode: ");
+        }
+
+        @Override
+        boolean leads(Layout at, int node) {
+            return at.probe(node, 0, "srvr").contains("Mode: leader");
+        }
+    },
+    ETCD("etcd.EtcdDriver", 3, "three nodes, synced") {
+        @Override
+        ProcessBuilder node(Layout at, int node) {
+            String clients = "=http://" + at.address(node, 0);
+            String peers = "=http://" + at.address(node, 1);
+            return new ProcessBuilder(
+                    "etcd",
+                    "--name=n" + node,
+                    "--data-dir=n" + node,
+                    "--listen-client-urls" + clients,
+                    "--advertise-client-urls" + clients,
+                    "--listen-peer-urls" + peers,
+                    "--initial-advertise-peer-urls" + peers,
+                    "--initial-cluster=" + Layout.each(",", i -> "n" + i + "=http://" + at.address(i, 1)));
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return at.get(node, 0, "/health").contains("\"true\"");
+        }
+
+        @Override
+        boolean leads(Layout at, int node) {
+            return at.get(node, 0, "/metrics").contains("\netcd_server_is_leader 1");
+        }
+    },
+    HAZELCAST("hazelcast.HazelcastDriver", 3, "three nodes, in memory; queues are not linearizable") {
+        @Override
+        ProcessBuilder node(Layout at, int node) {
+            return java(
+                    "io.holdfast.bench.hazelcast.HazelcastMember",
+                    at.clientAddresses(),
+                    Integer.toString(at.port(node, 0)));
+        }
+    },
+    REDIS("redis.RedisDriver", 1, "one node, synced") {
+        @Override
+        ProcessBuilder node(Layout at, int node) {
+            return new ProcessBuilder(
+                    "redis-server",
+                    "--bind",
+                    "127.0.0.1",
+                    "--port",
+                    Integer.toString(at.port(node, 0)),
+                    "--appendonly",
+                    "yes",
+                    "--appendfsync",
+                    "always");
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return at.probe(node, 0, "PING\r\nQUIT\r\n").contains("PONG");
+        }
+    },
+    JGROUPS("jgroups.JGroupsDriver", 2, "three members, synced; the client is one of them") {
+        @Override
+        ProcessBuilder node(Layout at, int node) {
+            return java("io.holdfast.bench.jgroups.JGroupsDriver", at.clientAddresses(), Integer.toString(node));
+        }
+    };
+
+    final int nodes;
+    final String setup;
+    private final String driver;
+
+    Product(String driver, int nodes, String setup) {
+        this.driver = driver;
+        this.nodes = nodes;
+        this.setup = setup;
+    }
+
+    /** Writes the configuration of a node, and returns its command. It runs in the folder of the layout. */
+    abstract ProcessBuilder node(Layout at, int node) throws IOException;
+
+    /** Returns whether a node serves. Always true if the driver waits for that itself. */
+    boolean isReady(Layout at, int node) {
+        return true;
+    }
+
+    /** Returns whether a node is the leader. Always false unless the product {@link #hasFailover}. */
+    boolean leads(Layout at, int node) {
+        return false;
+    }
+
+    /** Returns whether the comparison can find the leader, and restart it. */
+    boolean hasFailover() {
+        return this == HOLDFAST || this == ZOOKEEPER || this == ETCD;
+    }
+
+    boolean supports(Operation operation) {
+        return switch (this) {
+            case HOLDFAST -> true;
+            case ZOOKEEPER -> operation != Operation.BULK;
+            case ETCD ->
+                !Set.of(Operation.SEMAPHORE, Operation.QUEUE, Operation.BULK, Operation.BARRIER)
+                        .contains(operation);
+            case HAZELCAST, REDIS -> operation != Operation.STALE && operation != Operation.BARRIER;
+            case JGROUPS -> operation == Operation.ADD;
+        };
+    }
+
+    /** Returns why the product cannot run on this machine; empty if it can. */
+    Optional<String> missing() {
+        return this == ETCD
+                ? missing("etcd", "etcd-server")
+                : this == REDIS ? missing("redis-server", "redis-server") : Optional.empty();
+    }
+
+    private static Optional<String> missing(String program, String debianPackage) {
+        boolean isFound = Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        return isFound
+                ? Optional.empty()
+                : Optional.of(program + " is not on the PATH; install Debian's package " + debianPackage);
+    }
+
+    ProcessBuilder driver(Layout at) {
+        return java("io.holdfast.bench." + driver, nodes == 1 ? at.address(0, 0) : at.clientAddresses());
+    }
+
+    /** Returns the command of a JVM with the class path of this product. The working folder must be the checkout. */
+    ProcessBuilder java(String... arguments) {
+        Path bench = Path.of("bench").toAbsolutePath();
+        Path target = bench.resolve(this == HOLDFAST ? "target" : "peers/" + this + "/target");
+        List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx1g",
+                "-Djava.net.preferIPv4Stack=true",
+                "-Dlogback.configurationFile=" + bench.resolve("target/classes/logback.xml"),
+                "-cp",
+                target + "/classes:" + target + "/lib/*"));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
