@@ -24,9 +24,9 @@ final class ListNodes {
     /**
      * Number of elements above which a scan of the list does not use the cache, because it would evict most other rows.
      */
-    private static final long MAX_CACHED = 200_000;
+    private static final long MAX_CACHED = 100_000;
     /** Number of bytes above which a scan of the list does not use the cache. */
-    private static final long MAX_CACHED_BYTES = 16 << 20;
+    private static final long MAX_CACHED_BYTES = 4 << 20;
 
     private final View view;
     private final long contents;

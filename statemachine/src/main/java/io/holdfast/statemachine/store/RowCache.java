@@ -7,14 +7,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of decoded rows, least recently used first out. The sum of the weights is limited. The cache never changes a
- * result.
+ * Cache of decoded rows, least recently used first out. The number of rows and the sum of their weights are limited.
+ * The cache never changes a result.
  */
 final class RowCache {
+    /**
+     * The garbage collector stops the node while it copies the new rows of the cache. It needs about 1 ms for 1,000
+     * small rows, and further threads do not help, because the rows form a linked list.
+     */
+    static final int MAX_ROWS = 16_384;
+
     /** Bytes that a row takes in addition to its weight: key, entry and message object. */
     private static final int OVERHEAD_BYTES = 200;
     /** A row is not cached if it is heavier than the limit divided by this number: it would evict too many others. */
-    private static final int MAX_SHARE = 8;
+    private static final int MAX_SHARE = 3;
 
     private final LinkedHashMap<Key, Entry> rows = new LinkedHashMap<>(1024, 0.75f, true);
     private final long maxWeight;
@@ -45,7 +51,7 @@ final class RowCache {
         Entry entry = new Entry(row, OVERHEAD_BYTES + key.bytes().length + rowWeight);
         forget(rows.put(key, entry));
         weight += entry.weight();
-        while (weight > maxWeight) {
+        while (weight > maxWeight || rows.size() > MAX_ROWS) {
             Map.Entry<Key, Entry> eldest = rows.entrySet().iterator().next();
             remove(eldest.getKey());
         }

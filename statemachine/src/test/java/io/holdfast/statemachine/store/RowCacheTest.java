@@ -51,6 +51,16 @@ class RowCacheTest {
         assertThat(cache.get(key(3))).isEqualTo(row(3));
     }
 
+    @Test
+    void smallRows_areLimitedByTheirNumber() {
+        RowCache large = new RowCache(Long.MAX_VALUE);
+        for (int i = 0; i <= RowCache.MAX_ROWS; i++) {
+            large.put(key(i), row(i), 1);
+        }
+        assertThat(large.get(key(0))).isNull();
+        assertThat(large.get(key(1))).isEqualTo(row(1));
+    }
+
     private List<Integer> cached(int keys) {
         return IntStream.range(0, keys)
                 .filter(i -> cache.get(key(i)) != null)
