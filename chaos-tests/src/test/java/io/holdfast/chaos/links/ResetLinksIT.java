@@ -65,8 +65,8 @@ class ResetLinksIT {
                     .as("the follower met a leader that refuses connections")
                     .contains("leader refuses connections from this node");
             assertThat(writer.failures()).isEmpty();
-            long longest = longestGapMillis(
-                    writer.events().subList(before, writer.events().size()));
+            List<ClientProcess.Event> writes = writer.events(); // one copy, because the writer continues
+            long longest = longestGapMillis(writes.subList(before, writes.size()));
             System.out.printf(
                     "longest gap %d ms, new terms: %d%n",
                     longest, cluster.status(cluster.leader()).getTerm() - term);
