@@ -129,7 +129,7 @@ public final class Chaos implements Callable<Integer> {
 
     @Command(
             description = "Suspends all nodes for longer than the TTL of sessions. A client that held a lock "
-                    + "must hold it again within a second of the cluster's first answer.",
+                    + "must hold it again within a second of the end of the pause.",
             mixinStandardHelpOptions = true)
     int pauses(
             @Option(
@@ -146,7 +146,7 @@ public final class Chaos implements Callable<Integer> {
         requireAtLeast(1, "--tries", tries);
         PauseRun run = new PauseRun(tries, Duration.ofSeconds(10), Duration.ofSeconds(seconds));
         return judged(run.run().stream()
-                .filter(each -> each.delay() > 1_000)
+                .filter(each -> each.locked() > 1_000)
                 .map(each -> "too late: " + each)
                 .toList());
     }

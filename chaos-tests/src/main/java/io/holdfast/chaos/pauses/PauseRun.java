@@ -32,12 +32,7 @@ public final class PauseRun {
      * @param answered the first answer to any of several other clients
      * @param locked the time when the client held its lock again
      */
-    public record Return(long answered, long locked) {
-        /** Returns the time from the first answer to the moment when the client held its lock. */
-        public long delay() {
-            return Math.max(0, locked - answered);
-        }
-    }
+    public record Return(long answered, long locked) {}
 
     private final int tries;
     private final Duration ttl;

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerDiscovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDiscovery.class);
-    private static final long DEADLINE_MILLIS = 1_000;
+    private static final Duration DEADLINE = Duration.ofSeconds(1);
 
     private final NodeConfig config;
     private final Supplier<String> cluster;
@@ -101,9 +101,18 @@ public final class PeerDiscovery implements AutoCloseable {
 
     /** Returns the identity of a node. Returns empty if the node does not respond, or reports other names. */
     public Optional<Identity> identity(String node, Endpoint advertised) {
+        return identity(node, advertised, DEADLINE);
+    }
+
+    /** Returns the identity of another member. Returns empty if it does not respond in time, or is no member. */
+    public Optional<Identity> identity(String node, Duration timeout) {
+        return Optional.ofNullable(others().get(node)).flatMap(address -> identity(node, address, timeout));
+    }
+
+    private Optional<Identity> identity(String node, Endpoint advertised, Duration timeout) {
         try {
             Identity identity = AdminGrpc.newBlockingStub(channel(node, advertised))
-                    .withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .identify(IdentifyRequest.getDefaultInstance());
             if (identity.getCluster().equals(config.cluster())
                     && identity.getNode().equals(node)) {

@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
  * can have the same symptoms, so a follower stands for election only if a majority considers the leader dead at the
  * same time. If the machine does not respond at all, or if the leader is only slow, the election timeout applies.
  *
+ * <p>A leader also counts as dead if it reports that it has stepped down, as it does after a long pause (ADR 42).
+ *
  * <p>Two candidates would split the votes. So a node grants its pre-vote only to a better candidate: one with a newer
  * log or, if the logs are equal, with a smaller peer id. Among up to three followers, only one gets enough pre-votes
  * then. More followers also take turns.
@@ -55,6 +57,9 @@ public final class LeaderProbe {
 
         /** Returns whether the leader's machine refuses a connection to its Raft port. Blocks for at most 200 ms. */
         boolean isRefusedBy(Silence leader);
+
+        /** Returns whether the leader reports that it no longer leads. Blocks for at most 200 ms. */
+        boolean hasSteppedDown(Silence leader);
 
         /**
          * Requests the pre-votes of all members except the leader.
@@ -133,7 +138,7 @@ public final class LeaderProbe {
         if (!waiting) {
             waiting = true;
             LOG.info(
-                    "leader refuses connections from this node; waiting for a majority, or until the leader responds"
+                    "leader refuses connections from this node, or has stepped down; waiting for a majority"
                             + " leader={} address={}",
                     silence.leader(),
                     silence.raft());
@@ -142,7 +147,7 @@ public final class LeaderProbe {
 
     /**
      * Returns whether this node considers the same leader dead, and the candidate better than itself. Blocks for at
-     * most 200 ms. Any thread may call this method.
+     * most 400 ms. Any thread may call this method.
      */
     public boolean grants(PreVoteRequest candidate) {
         Silence silence = follower.silence();
@@ -161,6 +166,7 @@ public final class LeaderProbe {
     }
 
     private boolean isDead(Silence silence) {
-        return silence.millis() >= electionMinMillis * MISSED_HEARTBEAT && follower.isRefusedBy(silence);
+        return silence.millis() >= electionMinMillis * MISSED_HEARTBEAT
+                && (follower.isRefusedBy(silence) || follower.hasSteppedDown(silence));
     }
 }

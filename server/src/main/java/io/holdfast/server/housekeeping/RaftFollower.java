@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements the follower with Ratis and with connections to the other members. */
 final class RaftFollower implements LeaderProbe.Follower {
-    private static final int CONNECT_MILLIS = 200;
+    private static final int PROBE_MILLIS = 200;
 
     private final RaftNode raft;
     private final Candidacy candidacy;
@@ -81,13 +81,20 @@ final class RaftFollower implements LeaderProbe.Follower {
         try (Socket socket = new Socket()) {
             socket.connect(
                     // resolves the name again
-                    new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_MILLIS);
+                    new InetSocketAddress(address.getHostString(), address.getPort()), PROBE_MILLIS);
             return false;
         } catch (ConnectException e) {
             return true;
         } catch (IOException e) {
             return false; // no response: the link may be broken, or the machine may be overloaded
         }
+    }
+
+    @Override
+    public boolean hasSteppedDown(LeaderProbe.Silence leader) {
+        return peers.identity(PeerIds.node(leader.leader()), Duration.ofMillis(PROBE_MILLIS))
+                .filter(identity -> identity.hasLogEnd() && identity.getLogEnd().getLedTerm() == 0)
+                .isPresent();
     }
 
     @Override

@@ -29,6 +29,7 @@ class LeaderProbeTest {
         private LeaderProbe.@Nullable Silence silence;
         private @Nullable TermIndex last = TermIndex.valueOf(2, 7);
         private boolean refused = true;
+        private boolean steppedDown;
         private int granted = 1;
         private String id = "n3";
         private Runnable whileAsking = () -> {};
@@ -51,6 +52,11 @@ class LeaderProbeTest {
         @Override
         public boolean isRefusedBy(LeaderProbe.Silence leader) {
             return refused;
+        }
+
+        @Override
+        public boolean hasSteppedDown(LeaderProbe.Silence leader) {
+            return steppedDown;
         }
 
         @Override
@@ -106,6 +112,18 @@ class LeaderProbeTest {
 
         assertThat(follower.asked).isEmpty();
         assertThat(follower.stood).isEmpty();
+    }
+
+    @Test
+    void leaderHasSteppedDown_countsAsDead() {
+        follower.silence = silence(300, 0, 3);
+        follower.refused = false;
+        follower.steppedDown = true;
+
+        probe.tick();
+
+        assertThat(follower.stood).containsExactly(silence(300, 0, 3));
+        assertThat(probe.grants(CANDIDATE)).isTrue();
     }
 
     @Test

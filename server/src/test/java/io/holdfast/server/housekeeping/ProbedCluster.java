@@ -26,6 +26,7 @@ final class ProbedCluster {
     private final boolean[] crashed;
     private final boolean[][] reset;
     private Runnable everyMilli = () -> {};
+    private boolean steppedDown;
     private long now;
 
     ProbedCluster(int members, Random random) {
@@ -47,6 +48,11 @@ final class ProbedCluster {
 
     void crash(int node) {
         crashed[node] = true;
+    }
+
+    /** Ends the heartbeats of the leader, which still accepts connections. */
+    void stepDown() {
+        steppedDown = true;
     }
 
     /** Makes the link between two nodes refuse and reset connections, or work again. */
@@ -92,7 +98,7 @@ final class ProbedCluster {
         }
 
         void receive() {
-            if ((now + phase) % HEARTBEAT_MILLIS == 0 && isConnected(0, number)) {
+            if ((now + phase) % HEARTBEAT_MILLIS == 0 && isConnected(0, number) && !steppedDown) {
                 lastHeartbeat = now;
             }
         }
@@ -116,6 +122,11 @@ final class ProbedCluster {
         @Override
         public boolean isRefusedBy(LeaderProbe.Silence leader) {
             return !isConnected(0, number);
+        }
+
+        @Override
+        public boolean hasSteppedDown(LeaderProbe.Silence leader) {
+            return steppedDown && isConnected(0, number);
         }
 
         @Override

@@ -58,6 +58,23 @@ class ProbedClusterTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void leaderThatSteppedDown_isReplaced(int members) {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Random random = new Random(seed);
+            ProbedCluster cluster = new ProbedCluster(members, random);
+            cluster.run(1_000 + random.nextInt(1_000));
+            cluster.stepDown();
+
+            cluster.run(FOUND_MILLIS);
+
+            assertThat(cluster.candidates())
+                    .as("members that stood, seed %d", seed)
+                    .hasSizeBetween(1, members == 3 ? 1 : 2);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"3, 0", "5, 0", "5, 1"})
     void crashedLeader_isReplaced(int members, int crashedFollowers) {
         for (int seed = 0; seed < RUNS; seed++) {
