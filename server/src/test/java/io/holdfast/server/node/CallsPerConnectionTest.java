@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionsGrpc;
 import io.holdfast.server.config.Endpoint;
@@ -45,6 +47,11 @@ class CallsPerConnectionTest {
                 .usePlaintext()
                 .directExecutor() // keeps the order of the received frames
                 .build();
+        // gRPC buffers calls while it connects, and later calls may overtake them.
+        assertThat(AdminGrpc.newBlockingStub(channel)
+                        .identify(IdentifyRequest.getDefaultInstance())
+                        .getNode())
+                .isEqualTo("n1");
     }
 
     @AfterEach
