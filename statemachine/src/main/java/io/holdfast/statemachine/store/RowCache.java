@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCache {
     /**
-     * The garbage collector stops the node while it copies the new rows of the cache. It needs about 1 ms for 1,000
-     * small rows, and further threads do not help, because the rows form a linked list.
+     * Maximum number of rows. The garbage collector stops the node while it copies the new rows of the cache, for about
+     * 1 ms for each 1,000 small rows.
      */
     static final int MAX_ROWS = 16_384;
 

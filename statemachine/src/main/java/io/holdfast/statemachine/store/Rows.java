@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the thread that applies entries may use it.
  */
 public final class Rows implements View {
-    /** The garbage collector stops the node while it copies new rows of the cache, for about 1 ms for each MiB. */
+    /** Maximum weight of the cache. A larger cache makes the pauses of the garbage collector longer. */
     private static final long CACHE_BYTES = 16L << 20;
     /** Units of work per scan, in addition to those for its rows, because RocksDB creates an iterator. */
     private static final int SCAN_WORK = 8;
