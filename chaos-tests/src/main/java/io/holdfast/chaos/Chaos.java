@@ -167,13 +167,16 @@ public final class Chaos implements Callable<Integer> {
         requireAtLeast(1, "--freezes", freezes);
         TryRun.Result result = new TryRun(announced(seed), freezes).run();
         System.out.println(result);
+        if (!result.violations().isEmpty()) {
+            return judged(result.violations());
+        }
         if (result.leaderChanges() == 0 || result.control().isEmpty()) {
             System.err.println("The run proves nothing: " + result.leaderChanges() + " leader changes, and the control "
                     + (result.control().isEmpty() ? "was not detected" : "was detected") + ". Use more --freezes.");
-            return 1;
+            return Verdict.UNKNOWN.exitCode();
         }
         result.unknown().forEach(System.err::println);
-        return result.unknown().isEmpty() ? judged(result.violations()) : 1;
+        return (result.unknown().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN).exitCode();
     }
 
     @Command(
