@@ -5,12 +5,14 @@ import io.holdfast.chaos.history.Operation;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -32,6 +34,9 @@ final class LinearizationSearch {
 
     /** Maximum number of configurations for the end of one operation. Above it, the verdict is unknown. */
     private static final int MAX_CONFIGURATIONS = 50_000;
+
+    /** Maximum number of operations in a counter-example. */
+    private static final int MAX_CONTEXT = 12;
 
     /** Sequential behaviour of an object whose state is a number, initially 0. */
     interface Model {
@@ -78,11 +83,26 @@ final class LinearizationSearch {
         }
     }
 
-    /** Returns the operation, and the last ones that began before it ended. */
+    /**
+     * Returns the operations that matter for a failed one: those that overlap it, the last earlier one of each name,
+     * and the last one with its result as an argument.
+     */
     private static List<Operation> context(List<Operation> operations, Operation failed) {
-        List<Operation> before =
-                operations.stream().filter(each -> each.start() <= failed.end()).toList();
-        return Stream.concat(before.stream().skip(Math.max(0, before.size() - 8)), Stream.of(failed))
+        List<Operation> overlapping = new ArrayList<>();
+        Map<String, Operation> latest = new TreeMap<>();
+        for (Operation each : operations) {
+            if (each.precedes(failed)) {
+                latest.put(each.name(), each);
+            } else if (each.isOk() && !failed.precedes(each)) {
+                overlapping.add(each);
+            }
+        }
+        Optional<Operation> origin = operations.stream()
+                .filter(each -> !failed.precedes(each) && !Collections.disjoint(each.arguments(), failed.result()))
+                .reduce((earlier, later) -> later);
+        return Stream.of(Stream.of(failed), origin.stream(), latest.values().stream(), overlapping.stream())
+                .flatMap(each -> each)
+                .limit(MAX_CONTEXT)
                 .toList();
     }
 

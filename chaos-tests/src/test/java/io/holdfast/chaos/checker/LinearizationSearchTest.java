@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -126,6 +127,17 @@ class LinearizationSearchTest {
                 call.start(),
                 call.end(),
                 "");
+    }
+
+    @Test
+    void counterExample_hasTheOldAndTheNewWrite_withoutEarlierReads() {
+        String reads =
+                IntStream.range(5, 25).mapToObj(i -> i + "-" + i + " b read=6").collect(Collectors.joining(";"));
+        History history = Histories.parse("value", "1-2 a write(5); 3-4 a write(6);" + reads + "; 30-31 c read=5");
+
+        assertThat(Findings.of(new RegisterChecker(), history).examples().get(0).operations())
+                .extracting(each -> TimeUnit.NANOSECONDS.toSeconds(each.start()))
+                .containsExactly(1L, 3L, 24L, 30L);
     }
 
     @Test
