@@ -3,6 +3,8 @@ package io.holdfast.chaos.checker;
 
 import io.holdfast.chaos.history.History;
 import io.holdfast.chaos.history.Operation;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,17 +28,22 @@ final class QueueLossChecker implements Checker {
         Set<Long> found = new HashSet<>(drain.result());
         Select.ok(queue, "take").forEach(take -> found.add(take.result(0)));
         Select.possible(queue, "ack").forEach(ack -> found.add(ack.argument(0)));
-        List<Operation> lost = Select.ok(queue, "put").stream()
-                .filter(put -> !found.contains(put.argument(0)))
-                .toList();
-        // A process may be killed after its client has acknowledged an item, and before the worker has recorded it.
-        long excused = Select.named(queue, "take").stream()
-                .filter(Operation::isUnknown)
-                .count();
         findings.passed(found.size());
-        findings.require(
-                lost.size() <= excused,
-                lost.size() + " items are missing, but only " + excused + " takes have an unknown outcome.",
-                lost.stream().limit(5).toList());
+        // A process may be killed after its client has acknowledged an item, and before the worker has recorded it.
+        Deque<Operation> excuses = new ArrayDeque<>(Select.sorted(
+                Select.named(queue, "take").stream()
+                        .filter(Operation::isUnknown)
+                        .toList(),
+                Operation::end));
+        for (Operation put : Select.ok(queue, "put")) {
+            if (!found.contains(put.argument(0))) {
+                excuses.removeIf(take -> take.end() < put.start());
+                findings.require(
+                        excuses.poll() != null,
+                        "An item is missing, and no take with an unknown outcome explains it.",
+                        put,
+                        drain);
+            }
+        }
     }
 }

@@ -85,6 +85,10 @@ public final class ClientProcess implements AutoCloseable {
         return name;
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     /** Returns all events until now. */
     public List<Event> events() {
         synchronized (events) {

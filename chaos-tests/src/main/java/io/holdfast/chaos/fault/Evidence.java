@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.fault;
 
+import io.holdfast.chaos.cluster.ClientProcess;
 import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.chaos.testbed.Testbed;
 import io.holdfast.server.remote.MemberView;
@@ -17,6 +18,18 @@ public record Evidence(boolean isConclusive, String text) {
     /** Returns evidence that is conclusive if the count is positive. */
     static Evidence count(long count, String unit) {
         return new Evidence(count > 0, count + " " + unit);
+    }
+
+    /** Lets the workers of a process keep their grants. One must have a grant, unless no workload has any. */
+    static Evidence ofHolders(Testbed bed, ClientProcess process) {
+        long holders = bed.clients().send(process, "hold");
+        return new Evidence(
+                holders > 0 || bed.clients().send(process, "grants") == 0, holders + " workers held grants");
+    }
+
+    /** Returns the evidence that consists of this and a simultaneous observation. */
+    Evidence during(Evidence other) {
+        return new Evidence(isConclusive && other.isConclusive, text + " while " + other.text);
     }
 
     /** Strikes the leader, and waits until another node serves the clients. */

@@ -21,9 +21,8 @@ final class KillClientFault implements Fault {
     @Override
     public Evidence inject(Testbed bed) {
         ClientProcess process = bed.clients().any(bed.random());
-        long holders = bed.clients().send(process, "hold");
+        Evidence holders = Evidence.ofHolders(bed, process);
         bed.clients().kill(process);
-        return new Evidence(
-                !process.isAlive(), process.name() + " was killed while " + holders + " workers held grants");
+        return new Evidence(!process.isAlive(), process.name() + " was killed").during(holders);
     }
 }

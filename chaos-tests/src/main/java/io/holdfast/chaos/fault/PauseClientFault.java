@@ -24,15 +24,14 @@ final class PauseClientFault implements Fault {
     @Override
     public Evidence inject(Testbed bed) {
         ClientProcess process = bed.clients().any(bed.random());
-        long holders = bed.clients().send(process, "hold");
+        Evidence holders = Evidence.ofHolders(bed, process);
         long before = process.count("lost");
         process.stop();
         Await.pause(WorkloadProgram.TTL.plusSeconds(2).toMillis());
         process.cont();
         bed.clients().send(process, "resume");
         Await.within(Duration.ofSeconds(5), () -> process.count("lost") - before >= WorkloadProgram.CLIENTS);
-        return Evidence.count(
-                process.count("lost") - before,
-                "sessions of " + process.name() + " lost while " + holders + " workers held grants");
+        return Evidence.count(process.count("lost") - before, "sessions of " + process.name() + " lost")
+                .during(holders);
     }
 }

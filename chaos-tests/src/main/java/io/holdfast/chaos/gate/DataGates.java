@@ -21,6 +21,12 @@ final class DataGates {
                             "row.setLastOrder(row.getLastOrder() + 1);",
                             "row.setLastOrder(row.getLastOrder() + 1); if (row.getLastOrder() == 10) continue;")),
             new RedGate(
+                    "item-lost-with-consumer",
+                    "queue-loss",
+                    "queue",
+                    "kill-consumer",
+                    inStateMachine(QUEUE, "if (mayReturn && ", "if (deliver && ")),
+            new RedGate(
                     "item-delivered-after-ack",
                     "queue-duplicate",
                     "queue",
@@ -37,11 +43,14 @@ final class DataGates {
                     "",
                     inStateMachine(QUEUE, "insert(row.getLastOrder(), ", "insert((row.getLastOrder() + 1) ^ 1, ")),
             new RedGate(
-                    "queue-bound-ignored",
+                    "queue-bound-exceeded",
                     "queue-bound",
                     "queue",
                     "",
-                    inStateMachine(QUEUE, "row.getSize() + values <= row.getMaxsize()", "values <= row.getMaxsize()")),
+                    inStateMachine(
+                            QUEUE,
+                            "row.getSize() + values <= row.getMaxsize()",
+                            "row.getSize() + values <= row.getMaxsize() + 1")),
             new RedGate(
                     "join-returns-early",
                     "queue-join",

@@ -90,6 +90,18 @@ final class ReplicationGates {
                             "state::getLastAppliedTermIndex",
                             "() -> org.apache.ratis.server.protocol.TermIndex.INITIAL_VALUE")),
             new RedGate(
+                    "emptied-log-accepted",
+                    "error",
+                    "counter",
+                    "emptied-folder",
+                    inServer("raft/LogCheck.java", "if (mark.getIndex() >= 0) {", "if (false) {")),
+            new RedGate(
+                    "torn-log-refused",
+                    "liveness",
+                    "counter",
+                    "power-loss-all",
+                    inServer("raft/LogCheck.java", "scan.damage() != Damage.CORRUPT", "scan.damage() == Damage.NONE")),
+            new RedGate(
                     "replica-diverges",
                     "replica",
                     "lock",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
+import static io.holdfast.chaos.gate.SourcePatch.inServer;
 import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
 
 import java.util.List;
@@ -23,7 +24,7 @@ final class SynchronizerGates {
                             "return CommandOutcome.timedOut();",
                             "return LockOwnership.acquired(context, object, lock, context.revision());")),
             new RedGate(
-                    "lock-freed-before-expiry",
+                    "lock-stolen",
                     "mutual-exclusion",
                     "rlock",
                     "",
@@ -38,6 +39,12 @@ final class SynchronizerGates {
                             return LockOwnership.require(context.rows(), object);
                         }
                     """)),
+            new RedGate(
+                    "lock-freed-before-expiry",
+                    "lease",
+                    "lock",
+                    "pause-client",
+                    inServer("gateway/SessionLeases.java", "lease.ttlNanos + DRIFT_NANOS", "lease.ttlNanos / 2")),
             new RedGate(
                     "lock-kept-after-expiry",
                     "liveness",

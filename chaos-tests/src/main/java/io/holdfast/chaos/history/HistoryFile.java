@@ -22,7 +22,7 @@ public final class HistoryFile implements AutoCloseable {
     private final AtomicLong ids = new AtomicLong();
     private final Map<Long, Long> openSince = new ConcurrentHashMap<>();
     private final AtomicLong acknowledged = new AtomicLong();
-    private final AtomicLong newestAcknowledged = new AtomicLong(Long.MIN_VALUE);
+    private final Map<Long, Long> newestBySession = new ConcurrentHashMap<>();
 
     /** Creates the file of a process in the folder of a history. */
     public HistoryFile(Path folder, String process) throws IOException {
@@ -45,7 +45,7 @@ public final class HistoryFile implements AutoCloseable {
                 : openSince.remove(record.id());
         if (invoked != null && record.type() == RecordType.OK) {
             acknowledged.incrementAndGet();
-            newestAcknowledged.accumulateAndGet(invoked, Math::max);
+            newestBySession.merge(record.session(), invoked, Math::max);
         }
     }
 
@@ -56,7 +56,12 @@ public final class HistoryFile implements AutoCloseable {
 
     /** Returns the latest start of an operation that took effect. */
     public long newestAcknowledged() {
-        return newestAcknowledged.get();
+        return newestBySession.values().stream().reduce(Long.MIN_VALUE, Math::max);
+    }
+
+    /** Returns the latest start of an operation that took effect, and ended in that session. */
+    public long newestAcknowledged(long session) {
+        return newestBySession.getOrDefault(session, Long.MIN_VALUE);
     }
 
     /** Returns the earliest start of an operation that has not ended; the current time if there is none. */

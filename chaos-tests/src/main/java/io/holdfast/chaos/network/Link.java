@@ -2,8 +2,10 @@
 package io.holdfast.chaos.network;
 
 import io.holdfast.chaos.cluster.Await;
+import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Direction in which bytes flow between two parties, on the connections that either party has opened. Safe for any
@@ -12,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Link {
 
     private final AtomicLong affectedBytes = new AtomicLong();
-    private volatile boolean stalled;
+    private volatile Predicate<Socket> stalled = caller -> false;
     private volatile boolean discarding;
     private volatile int delayMillis;
     private volatile int bytesPerSecond;
@@ -21,7 +23,12 @@ public final class Link {
 
     /** Holds all bytes back until the link is healed, as TCP does while packets are lost. */
     public void stall() {
-        stalled = true;
+        stall(caller -> true);
+    }
+
+    /** Holds back the bytes of some connections. The predicate receives the socket that the proxy has accepted. */
+    public void stall(Predicate<Socket> connections) {
+        stalled = connections;
     }
 
     /** Discards all bytes. The connections that lost bytes stay silent until the network is healed. */
@@ -40,7 +47,7 @@ public final class Link {
     }
 
     void heal() {
-        stalled = false;
+        stalled = caller -> false;
         discarding = false;
         delayMillis = 0;
         bytesPerSecond = 0;
@@ -52,15 +59,15 @@ public final class Link {
     }
 
     /** Blocks for as long as these bytes travel. Returns false if they are lost. */
-    boolean carry(int bytes) {
+    boolean carry(Socket caller, int bytes) {
         int delay = delayMillis;
         int rate = bytesPerSecond;
-        if (stalled || discarding || delay > 0 || rate > 0) {
+        if (stalled.test(caller) || discarding || delay > 0 || rate > 0) {
             affectedBytes.addAndGet(bytes);
             Await.pause(ThreadLocalRandom.current().nextInt(delay / 2, delay + 1)
                     + (rate == 0 ? 0 : 1_000L * bytes / rate));
         }
-        while (stalled) {
+        while (stalled.test(caller)) {
             Await.pause(10);
         }
         return !discarding;

@@ -39,7 +39,7 @@ final class ProxiedConnection {
         try {
             InputStream in = from.getInputStream();
             for (int bytes = in.read(buffer); bytes >= 0; bytes = in.read(buffer)) {
-                if (!link.carry(bytes)) {
+                if (!link.carry(caller, bytes)) {
                     silent = true;
                 } else if (!silent) {
                     to.getOutputStream().write(buffer, 0, bytes);
@@ -48,7 +48,7 @@ final class ProxiedConnection {
         } catch (IOException e) {
             // A reset ends the connection like an orderly close.
         }
-        if (!link.carry(0)) { // the end of a connection travels over the link too
+        if (!link.carry(caller, 0)) { // the end of a connection travels over the link too
             silent = true;
         } else if (!silent) {
             close(to, false);

@@ -18,7 +18,7 @@ public enum Preset {
     /** Locks whose holders and waiters fail. */
     HANDOVERS("lock rlock semaphore condition", "kill-leader kill-client pause-client interrupt"),
     /** Queues whose producers and consumers fail. */
-    QUEUES("queue", "kill-leader kill-client reset-clients interrupt"),
+    QUEUES("queue", "kill-leader kill-client kill-consumer reset-clients interrupt"),
     /** Reads from deposed leaders. */
     READS("pinned-read value", "pause-leader isolate-leader transfer-leadership");
 

@@ -4,6 +4,7 @@ package io.holdfast.chaos.run;
 import io.holdfast.chaos.checker.Findings;
 import io.holdfast.chaos.history.History;
 import io.holdfast.chaos.history.Operation;
+import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.chaos.part.Part;
 import io.holdfast.chaos.part.Parts;
@@ -42,7 +43,7 @@ final class RunEvidence implements Part {
                 findings.passed(1);
                 if (history.objects(workload).stream()
                         .flatMap(List::stream)
-                        .noneMatch(call -> call.isOk() && call.is(name))) {
+                        .noneMatch(call -> call.is(name) && (call.isOk() || call.type() == RecordType.NOTE))) {
                     findings.unknown(
                             "No call '" + name + "' of the workload " + workload + " took effect. Use more --minutes.");
                 }

@@ -33,6 +33,7 @@ public final class Clients implements AutoCloseable {
     private static final int ACKNOWLEDGED = 1;
     private static final int OLDEST_OPEN = 2;
     private static final int NEWEST_ACKNOWLEDGED = 3;
+    private static final int ALL_SERVED = 4;
 
     private final String addresses;
     private final Path logs;
@@ -118,10 +119,17 @@ public final class Clients implements AutoCloseable {
         Await.until(PATIENCE, () -> isServedSince(now), "a healthy majority has acknowledged no call");
     }
 
-    /** Waits until the calls that run now have ended. Otherwise the next fault could end a call that hangs. */
+    /**
+     * Waits until the calls that run now have ended, and each client has a new acknowledged call. Otherwise the next
+     * fault could end a call that hangs, or repair a client that the cluster no longer serves.
+     */
     public void awaitOpenCalls() {
         long now = System.nanoTime();
         Await.until(PATIENCE, () -> oldestOpen() > now, "calls have not ended");
+        Await.until(
+                PATIENCE,
+                () -> status(running, ALL_SERVED).allMatch(start -> start > now),
+                "a healthy cluster has acknowledged no call of a client");
     }
 
     /** Stops the workers, lets one client read the final state, and ends the processes. */

@@ -25,7 +25,7 @@ abstract class MutexWorkload implements Workload {
 
     @Override
     public List<String> essentialCalls() {
-        return List.of("acquire", "write");
+        return List.of("acquire", "held", "write");
     }
 
     @Override

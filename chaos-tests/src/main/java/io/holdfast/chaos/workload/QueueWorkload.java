@@ -31,7 +31,7 @@ final class QueueWorkload implements Workload {
 
     @Override
     public List<String> essentialCalls() {
-        return List.of("put", "take", "ack");
+        return List.of("put", "take", "ack", "size");
     }
 
     @Override
@@ -84,7 +84,7 @@ final class QueueWorkload implements Workload {
     }
 
     /** Takes all items. After a shutdown, a take waits as long as an item may return from another session. */
-    private static List<Long> drain(SharedQueue<Long> queue) throws InterruptedException {
+    static List<Long> drain(SharedQueue<Long> queue) throws InterruptedException {
         List<Long> items = new ArrayList<>();
         queue.shutdown();
         try {

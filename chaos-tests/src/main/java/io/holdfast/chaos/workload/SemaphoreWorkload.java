@@ -22,7 +22,7 @@ final class SemaphoreWorkload implements Workload {
 
     @Override
     public List<String> essentialCalls() {
-        return List.of("acquire", "release");
+        return List.of("acquire", "held", "release");
     }
 
     @Override

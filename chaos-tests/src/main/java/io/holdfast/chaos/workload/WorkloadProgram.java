@@ -29,9 +29,11 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <pre>
  * input       effect                                              output
- *             every 100 ms                                        status ACKNOWLEDGED OLDEST_OPEN NEWEST_ACKNOWLEDGED
+ *             every 100 ms                                        status ACKNOWLEDGED OLDEST_OPEN NEWEST ALL_SERVED
  *             after the loss of a session                         lost
  * hold        workers keep their next grants for a while          hold WORKERS_THAT_HOLD
+ * grants      counts the grants of all workers so far             grants NUMBER
+ * take        a client waits at the process's abandoned queue     take 0
  * resume      they continue                                       resume 0
  * interrupt   interrupts workers that wait for a grant            interrupt WORKERS
  * dump        writes all stacks to standard error                 dump THREADS
@@ -39,6 +41,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * audit       one client reads the final state                    audit 0; later: audited COMPLETE
  * close       closes the clients                                  close 0
  * </pre>
+ *
+ * <p>NEWEST is the latest start of an acknowledged call. Each client has such a call that began at ALL_SERVED or later.
  */
 public final class WorkloadProgram {
 
@@ -61,6 +65,7 @@ public final class WorkloadProgram {
     private final List<HoldfastClient> clients = new CopyOnWriteArrayList<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final AtomicInteger holders = new AtomicInteger();
+    private final AtomicLong grants = new AtomicLong();
     private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
     private volatile boolean stopping;
 
@@ -154,8 +159,12 @@ public final class WorkloadProgram {
 
     private void report() {
         while (true) {
+            long allServed = clients.stream()
+                    .mapToLong(client -> history.newestAcknowledged(client.sessionId()))
+                    .min()
+                    .orElse(Long.MIN_VALUE);
             System.out.println("status " + history.acknowledged() + " " + history.oldestOpen() + " "
-                    + history.newestAcknowledged());
+                    + history.newestAcknowledged() + " " + allServed);
             Await.pause(100);
         }
     }
@@ -165,7 +174,15 @@ public final class WorkloadProgram {
             case "hold" -> {
                 resumed = new CompletableFuture<>();
                 Await.pause(1_000);
+                Await.within(Duration.ofSeconds(3), () -> holders.get() > 0 || grants.get() == 0);
                 return holders.get();
+            }
+            case "grants" -> {
+                return grants.get();
+            }
+            case "take" -> {
+                return new AbandonedQueue(clients.get(0), prefix, name, new Recorder(history, name, () -> 0))
+                        .beginTake();
             }
             case "interrupt" -> {
                 return workers.stream().filter(Worker::interrupt).count();
@@ -197,6 +214,7 @@ public final class WorkloadProgram {
     }
 
     void holdIfRequested() {
+        grants.incrementAndGet();
         holders.incrementAndGet();
         resumed.join();
         holders.decrementAndGet();

@@ -57,6 +57,12 @@ class RulesTest {
             queue-duplicate | queue | 1-2 a put(5) | 5-6 b drain=5 | 5-6 b drain=5,5
             session | lock | 1-2 a acquire; 3-4 a StaleTokenException fail | 8-9 b acquire | 8-9 a acquire
             queue-bound | queue | 1-2 a put(5) | 3-4 a size(6)=6 | 3-4 a size(6)=7
+            queue-bound | queue | 0-1 b receive=4; 2-3 a put(5); 6-7 a size(6)=7 | 4-5 b nack(4) | 1-1 b nack(4)
+            queue-bound | queue | 1-2 b take=4; 6-7 a size(6)=7 | 4-5 r run/fault:kill(0) | 8-9 r run/fault:kill(0)
+            queue-loss | queue | 3-4 a put(5); 8-9 a drain | 1-3 b take info | 1-2 b take info
+            queue-loss | queue | 1-2 a put(5); 3-4 a put(6); 8-9 a drain; 1-5 b take info | 1-2 c take info | 0-0 c take info
+            lease | lock | 0-14 r run/fault:pause-client(0); 1-1 a held note | 1-11 b acquire | 1-6 b acquire
+            lease | lock | 0-14 r run/fault:pause-client(0); 1-1 a held note; 1-6 b acquire | 5-7 a release | 13-14 a release
             queue-join | queue | 1-2 a put(5); 3-6 b join | 5-8 c ack(5) | 7-8 c ack(5)
             sequence | list | 1-2 a append(5); 3-4 a append(6) | 5-6 b read=5,6 | 5-6 b read=6,5
             sequence | list | 1-2 a append(5); 3-4 a append(6) | 3-6 b read=5 | 5-6 b read=5

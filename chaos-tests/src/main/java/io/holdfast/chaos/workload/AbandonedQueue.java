@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.chaos.workload;
+
+import io.holdfast.chaos.history.Recorder;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.queue.SharedQueue;
+
+/** Queue whose only consumer is killed while it waits. The rules of queues judge its history. */
+public final class AbandonedQueue {
+
+    private final Recorded<SharedQueue<Long>> queue;
+
+    /** Opens the queue of the consumer's process. */
+    public AbandonedQueue(HoldfastClient client, String prefix, String process, Recorder recorder) {
+        String key = "queue/abandoned-by-" + process;
+        queue = new Recorded<>(client.queue(prefix + key, Long.class), key, recorder);
+    }
+
+    /** Begins a take, and returns the size of the queue once the take waits in the cluster. */
+    long beginTake() {
+        var unused = queue.object().takeAsync();
+        return queue.object().size();
+    }
+
+    /** Puts an item, and drains the queue. Returns whether the waiting consumer had taken the item in between. */
+    public boolean putAndDrain() {
+        queue.run("put", object -> object.put(1L), 1L);
+        boolean isTaken = queue.object().isEmpty();
+        queue.call("drain", QueueWorkload::drain);
+        return isTaken;
+    }
+}
