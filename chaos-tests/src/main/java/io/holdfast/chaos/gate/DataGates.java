@@ -19,7 +19,8 @@ final class DataGates {
                     inStateMachine(
                             QUEUE,
                             "row.setLastOrder(row.getLastOrder() + 1);",
-                            "row.setLastOrder(row.getLastOrder() + 1); if (row.getLastOrder() == 10) continue;")),
+                            "row.setLastOrder(row.getLastOrder() + 1); "
+                                    + "if (row.getLastOrder() % 10 == 0 && row.getSize() > 0) continue;")),
             new RedGate(
                     "item-lost-with-consumer",
                     "queue-loss",
