@@ -38,6 +38,7 @@ final class EmptiedFolderFault implements Fault {
         bed.nodes().start(node);
         if (!bed.nodes().awaitExit(node, Duration.ofMinutes(1))) {
             bed.recorder().note(RunKeys.ERROR, "node", node + " started with damaged data");
+            return new Evidence(true, node + " did not refuse to start");
         }
         return Evidence.count(bed.nodes().logged(node, advice) - before, "refusal of " + node + " to start");
     }

@@ -5,10 +5,15 @@ import io.holdfast.chaos.cluster.PowerLoss;
 import io.holdfast.chaos.cluster.SystemFaults;
 import io.holdfast.chaos.testbed.Capability;
 import io.holdfast.chaos.testbed.Testbed;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.SharedDict;
 import java.util.List;
 
 /** Power loss of the whole cluster. */
 final class PowerLossAllFault implements Fault {
+
+    /** Size of the values that are written when the power fails. The entries of workloads rarely span two pages. */
+    private static final int LARGE_VALUE_BYTES = 48 << 10;
 
     @Override
     public String description() {
@@ -26,11 +31,22 @@ final class PowerLossAllFault implements Fault {
     }
 
     static Evidence strike(Testbed bed, List<String> nodes) {
-        // Syncs can be fast. Without a stall, the log would rarely have unsynced pages.
-        nodes.forEach(node -> bed.equipment().system().setDisk(node, SystemFaults.Disk.STALLED));
-        bed.linger(400, 900);
-        bed.nodes().kill(nodes);
+        try (HoldfastClient client = bed.connect()) {
+            byte[] value = new byte[LARGE_VALUE_BYTES];
+            bed.random().nextBytes(value); // a lost page of zeros would leave no hole
+            keepWriting(client.newDict(Long.class, byte[].class), value);
+            bed.linger(300, 300);
+            // Syncs can be fast. Without a stall, the log would rarely have unsynced pages.
+            nodes.forEach(node -> bed.equipment().system().setDisk(node, SystemFaults.Disk.STALLED));
+            bed.linger(400, 900);
+            bed.nodes().kill(nodes);
+        }
         PowerLoss.Losses losses = bed.equipment().power().strike(bed.cluster(), nodes, bed.random());
         return Evidence.count(losses.pages(), "unsynced pages of " + nodes + " lost, " + losses.kept() + " kept");
+    }
+
+    /** Writes the value again and again, until the client is closed. */
+    private static void keepWriting(SharedDict<Long, byte[]> dict, byte[] value) {
+        var unused = dict.putAsync(1L, value).thenRunAsync(() -> keepWriting(dict, value));
     }
 }
