@@ -36,10 +36,12 @@ final class LeaseChecker implements Checker {
                 .mapToLong(Operation::start)
                 .reduce(Math.min(pause.end(), held.start() + LEAST_LEASE_NANOS), Math::min);
         findings.passed(1);
-        Select.ok(lock, "acquire").stream()
-                .filter(grant -> grant.end() > held.start() && grant.end() < heldUntil)
+        // An acquire alone proves nothing: a client may return an expired grant when its pause ends.
+        Select.named(lock, "held").stream()
+                .filter(rival -> !rival.worker().equals(held.worker()))
+                .filter(rival -> rival.start() > held.start() && rival.start() < heldUntil)
                 .findFirst()
-                .ifPresent(grant ->
-                        findings.require(false, "A lock was granted before its holder's lease ended.", held, grant));
+                .ifPresent(rival ->
+                        findings.require(false, "A lock was granted before its holder's lease ended.", held, rival));
     }
 }
