@@ -28,8 +28,9 @@ final class QueueBoundChecker implements Checker {
                     .mapToLong(Operation::start)
                     .reduce(Long.MAX_VALUE, Math::min);
             // Each consumer has at most one item that may return, and one more for each call with an unknown outcome.
-            long returnable = gets.stream().map(Operation::session).distinct().count()
-                    + gets.stream().filter(Operation::isUnknown).count();
+            List<Operation> served = Select.possible(queue, "take", "receive");
+            long returnable = served.stream().map(Operation::session).distinct().count()
+                    + served.stream().filter(Operation::isUnknown).count();
             for (Operation size : Select.ok(queue, "size")) {
                 long excess = size.result(0) - size.argument(0);
                 findings.require(
