@@ -26,6 +26,7 @@
   <modules>
     <module>source-checks</module>
     <module>protocol</module>
+    <module>tls</module>
     <module>statemachine</module>
     <module>conf</module>
     <module>server</module>
@@ -61,6 +62,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -74,6 +76,7 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <selenium.version>4.55.0</selenium.version>
     <jmh.version>1.37</jmh.version>
     <ap-loader.version>4.5-13</ap-loader.version>
     <apiguardian.version>1.1.2</apiguardian.version>
@@ -147,6 +150,11 @@
       <dependency>
         <groupId>io.holdfast</groupId>
         <artifactId>holdfast-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.holdfast</groupId>
+        <artifactId>holdfast-tls</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -260,6 +268,16 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
@@ -318,6 +336,16 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-api</artifactId>
+        <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>
