@@ -33,6 +33,14 @@
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-statemachine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
       <artifactId>holdfast-conf</artifactId>
     </dependency>
     <dependency>

@@ -25,6 +25,10 @@
       <artifactId>holdfast-protocol</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-tls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
@@ -120,6 +124,10 @@
                 <relocation>
                   <pattern>io.holdfast.protocol</pattern>
                   <shadedPattern>io.holdfast.client.shaded.protocol</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.holdfast.tls</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.tls</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>io.grpc</pattern>

@@ -11,7 +11,7 @@ cluster: holdfast
 # two. Each node listens on its own addresses.
 #   client  address for clients and the command line
 #   raft    address for the other nodes
-#   http    address of /health/live, /health/ready and /metrics
+#   http    address of the console, /health/live, /health/ready and /metrics
 #   data    folder for the log, the state and the snapshots; a relative path starts at the folder of this file
 #   routes  optional: the addresses at which single other nodes reach this one, for example
 #           {n2: {client: 10.0.2.1:4501, raft: 10.0.2.1:4601}}
@@ -23,9 +23,24 @@ nodes:
   n2: {client: 127.0.0.1:4502, raft: 127.0.0.1:4602, http: 127.0.0.1:4702, data: ../data/n2}
   n3: {client: 127.0.0.1:4503, raft: 127.0.0.1:4603, http: 127.0.0.1:4703, data: ../data/n3}
 
-# Allows addresses that other machines can reach. This release has no TLS, so any program that reaches the ports can
-# read and change all data.
+# TLS of the ports client, raft and http; see docs/operations/security.md. `holdfast tls init` creates certificates for a
+# trial, and prints this key. Each port has these keys, with PEM files; $node in a path is the name of the node:
+#   certificate, key      the certificate of the port, and its key in PKCS #8 format
+#   ca                    the CAs of callers and of other nodes
+#   crl                   optional: revocation lists
+#   client-certificates   none (the default), optional or required; the raft port always requires them
+
+# Allows addresses that other machines can reach for ports without TLS. Any program on the network can then read the
+# traffic, and act as a node.
 #insecure: false
+
+# Log of administrative actions and of refused requests. `folder` sets its place; by default it is audit in the data
+# folder.
+audit:
+  # Size at which a file is rotated.
+  #file-bytes: 10MiB
+  # Number of files that are kept of each of the three logs.
+  #files: 5
 
 # Sessions of clients. The end of a session releases everything that it owns.
 sessions:
@@ -70,6 +85,14 @@ limits:
   #stale-reads: 64
   # Hashes of the state that a node computes at the same time, 1 to 16; as many again wait. Each reads the whole state.
   #state-hashes: 2
+  # Limits of one IP address or user; 0 for none. A Java client has one session and two connections, and one more
+  # connection to each node for stale reads. Its connection for keep-alives does not count for its user.
+  #connections-per-address: 0
+  #connections-per-user: 0
+  #sessions-per-address: 0
+  #sessions-per-user: 0
+  # Commands and queries of one session in a second; 0 for no limit. Releases and cancellations are never refused.
+  #requests-per-second: 0
 
 # Replication of the log.
 raft:
@@ -100,7 +123,7 @@ disk:
 
 # Highest cluster version that the nodes agree to. Keep it at the present version during an upgrade, so that you can
 # return to the old release.
-#max-version: 3
+#max-version: 4
 
 # Metrics for single queues. By default there are none. For example, `queues: jobs/` adds them for the queues among the
 # first 1,000 objects whose names begin with jobs/.

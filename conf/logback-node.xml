@@ -11,6 +11,11 @@
   <logger name="io.holdfast" level="INFO"/>
   <logger name="org.apache.ratis" level="WARN"/>
   <logger name="io.grpc" level="WARN"/>
+  <!-- These warn of each malformed frame. At DEBUG, the handlers log all frames, and so the credentials of callers. -->
+  <logger name="io.grpc.netty.shaded.io.netty.channel.DefaultChannelPipeline" level="ERROR"/>
+  <logger name="io.grpc.netty.shaded.io.grpc.netty.NettyServerStream" level="ERROR"/>
+  <logger name="io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler" level="ERROR"/>
+  <logger name="io.grpc.netty.shaded.io.grpc.netty.NettyClientHandler" level="WARN"/>
 
   <root level="WARN">
     <appender-ref ref="out"/>

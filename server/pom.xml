@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
       <artifactId>holdfast-statemachine</artifactId>
     </dependency>
     <dependency>
@@ -51,6 +55,18 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench;
 
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.client.HoldfastClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +32,11 @@ final class Target {
             description = "Folder for CSV files. Default: ${DEFAULT-VALUE}.")
     private Path results = Path.of("bench/results");
 
+    @Option(
+            names = "--secure",
+            description = "Uses TLS, with the files in $$HOLDFAST_CA, $$HOLDFAST_CERT and $$HOLDFAST_KEY.")
+    private boolean secure;
+
     String addresses() {
         return addresses;
     }
@@ -45,12 +51,13 @@ final class Target {
 
     /** Opens the clients. The command closes everything else that it opens. */
     Clients connect() {
+        if (secure) {
+            ClusterClients.useEnvironment();
+        }
         List<HoldfastClient> connected = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
-            connected.add(HoldfastClient.builder()
-                    .addresses(addresses)
-                    .clientName("bench-" + i)
-                    .connect());
+            connected.add(
+                    ClusterClients.builder(addresses).clientName("bench-" + i).connect());
         }
         return new Clients(connected);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos;
 
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.run.Preset;
 import io.holdfast.chaos.run.RunPlan;
 import io.holdfast.client.HoldfastClient;
@@ -55,10 +56,19 @@ final class RunOptions {
             description = "Uses a running cluster, and only the faults of clients.")
     private Optional<String> against = Optional.empty();
 
+    @Option(
+            names = "--secure",
+            description =
+                    "Uses TLS and authentication. With --against, $$HOLDFAST_CA, $$HOLDFAST_CERT and $$HOLDFAST_KEY name the files.")
+    private boolean secure;
+
     /** Returns the plan for a seed. */
     RunPlan plan(long seed) {
         try {
             against.ifPresent(HoldfastClient.builder()::addresses);
+            if (secure && against.isPresent()) {
+                ClusterClients.useEnvironment();
+            }
             return new RunPlan(
                     workloads.isEmpty() ? preset.workloads() : workloads,
                     faults.isEmpty()
@@ -70,7 +80,8 @@ final class RunOptions {
                     nodes,
                     rounds,
                     minutes.map(count -> Duration.ofMillis(Math.round(count * 60_000))),
-                    against);
+                    against,
+                    secure);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

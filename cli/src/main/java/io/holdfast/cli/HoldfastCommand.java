@@ -26,6 +26,12 @@ import io.holdfast.cli.object.QueueCommand;
 import io.holdfast.cli.object.ReleaseCommand;
 import io.holdfast.cli.object.SetCommand;
 import io.holdfast.cli.object.WatchCommand;
+import io.holdfast.cli.security.AuthCommand;
+import io.holdfast.cli.security.GrantCommand;
+import io.holdfast.cli.security.RoleCommand;
+import io.holdfast.cli.security.TlsCommand;
+import io.holdfast.cli.security.TokenCommand;
+import io.holdfast.cli.security.UserCommand;
 import io.holdfast.server.config.UnitParser;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -73,6 +79,12 @@ import picocli.CommandLine.Model.CommandSpec;
             SnapshotCommand.class,
             HashCommand.class,
             GarbageCommand.class,
+            TlsCommand.class,
+            AuthCommand.class,
+            UserCommand.class,
+            RoleCommand.class,
+            GrantCommand.class,
+            TokenCommand.class,
             ObjectsCommand.class,
             InspectCommand.class,
             GetCommand.class,

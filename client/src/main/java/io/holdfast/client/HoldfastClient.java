@@ -16,6 +16,7 @@ import io.holdfast.client.internal.registry.ReferenceCache;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.session.SessionStateNotifier;
+import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.LocalHostName;
 import io.holdfast.client.internal.transport.NettyChannels;
 import io.holdfast.client.object.SharedObject;
@@ -56,6 +57,10 @@ import org.jspecify.annotations.Nullable;
  * cluster answers at its addresses, all calls throw {@link io.holdfast.client.errors.OtherClusterException} and have no
  * effect. Connect a new client then.
  *
+ * <p><b>Rights.</b> If the cluster needs authentication, each call can throw {@link
+ * io.holdfast.client.errors.PermissionDeniedException}. After the credentials have expired or were revoked, the session
+ * is lost, and calls throw {@link io.holdfast.client.errors.AuthenticationException} at the connect timeout.
+ *
  * <p><b>Order.</b> The calls of one thread take effect in their order, including asynchronous calls. There are four
  * exceptions: a later call can overtake an acquire if very many requests of this client wait; a guarded call while the
  * connection is suspended; an asynchronous call that runs on the callback executor; and a read that is repeated after a
@@ -79,10 +84,11 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
 
     private HoldfastClient(
             SessionOptions options,
+            ChannelSecurity security,
             @Nullable Executor callbackExecutor,
             DynamicCodec standard,
             List<ConnectionListener> listeners) {
-        this.channels = new NettyChannels("holdfast-io-" + options.clientName(), options.observers());
+        this.channels = new NettyChannels("holdfast-io-" + options.clientName(), options.observers(), security);
         this.callbacks = new Callbacks(
                 options.clientName(), callbackExecutor, Thread.currentThread().getContextClassLoader());
         this.notifier = new SessionStateNotifier(callbacks);
@@ -96,10 +102,11 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
 
     static HoldfastClient start(
             SessionOptions options,
+            ChannelSecurity security,
             @Nullable Executor callbackExecutor,
             DynamicCodec codec,
             List<ConnectionListener> listeners) {
-        HoldfastClient client = new HoldfastClient(options, callbackExecutor, codec, listeners);
+        HoldfastClient client = new HoldfastClient(options, security, callbackExecutor, codec, listeners);
         boolean started = false;
         try {
             client.keeper.start();

@@ -5,11 +5,13 @@ import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.session.SessionOptions;
+import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.NodeAddress;
 import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.client.observe.CallObserver;
 import io.holdfast.protocol.Limits;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,6 +46,9 @@ public final class HoldfastClientBuilder {
     private Duration connectTimeout = Duration.ofSeconds(30);
     private int maxQueuedCalls = 65_536;
     private @Nullable Executor callbackExecutor;
+    private @Nullable TlsOptions tls;
+    private @Nullable Supplier<String> authorization;
+    private boolean insecure;
     private DynamicCodec codec = DynamicCodec.plain();
     private LongSupplier nanoTime = System::nanoTime;
     private final List<ConnectionListener> listeners = new ArrayList<>();
@@ -75,6 +80,54 @@ public final class HoldfastClientBuilder {
         }
         list.forEach(NodeAddress::parse);
         this.addresses = List.copyOf(list);
+        return this;
+    }
+
+    /** Uses TLS for all connections. By default the client uses none. */
+    public HoldfastClientBuilder tls(TlsOptions options) {
+        this.tls = Objects.requireNonNull(options, "options");
+        return this;
+    }
+
+    /**
+     * Authenticates with a password, instead of an earlier password or token.
+     *
+     * @throws IllegalArgumentException if the user is empty or contains a colon
+     */
+    public HoldfastClientBuilder password(String user, String password) {
+        String header = ChannelSecurity.basic(user, Objects.requireNonNull(password, "password"));
+        this.authorization = () -> header;
+        return this;
+    }
+
+    /**
+     * Authenticates with a token, instead of an earlier password or token. The session is lost when the token expires.
+     *
+     * @throws IllegalArgumentException if the token is malformed
+     */
+    public HoldfastClientBuilder token(String token) {
+        String header = ChannelSecurity.bearer(token);
+        this.authorization = () -> header;
+        return this;
+    }
+
+    /**
+     * Authenticates with the token in a file, instead of an earlier password or token. The client reads the file for
+     * each connection. So it keeps its session if the file has a new token of the same user before the old one expires.
+     *
+     * @throws IllegalArgumentException if the file cannot be read, or contains no token
+     */
+    public HoldfastClientBuilder tokenFile(Path file) {
+        this.authorization = ChannelSecurity.tokenFile(file);
+        return this;
+    }
+
+    /**
+     * Sets whether the client may send its password or token without TLS to an address other than loopback. Use it only
+     * if the network encrypts. Default: false.
+     */
+    public HoldfastClientBuilder insecure(boolean allowed) {
+        this.insecure = allowed;
         return this;
     }
 
@@ -204,12 +257,16 @@ public final class HoldfastClientBuilder {
      * @throws io.holdfast.client.errors.ClusterUnavailableException if no session is open when the connect timeout
      *     expires, the cluster refuses it, or the thread is interrupted; the interrupt status is kept. The message
      *     contains the result of the attempts at each address
-     * @throws IllegalArgumentException if no address was specified
+     * @throws io.holdfast.client.errors.AuthenticationException if the cluster refuses the credentials
+     * @throws IllegalArgumentException if no address was specified, if a file for TLS is not usable, or if the
+     *     credentials would be sent without TLS
      */
     public HoldfastClient connect() {
         if (addresses.isEmpty()) {
             throw noAddress();
         }
+        ChannelSecurity security = new ChannelSecurity(tls == null ? null : tls.settings(), authorization, insecure);
+        addresses.forEach(address -> security.authorizationFor(NodeAddress.parse(address)));
         String host = hostName == null ? localHostName.get() : hostName;
         SessionOptions options = new SessionOptions(
                 addresses,
@@ -220,7 +277,7 @@ public final class HoldfastClientBuilder {
                 maxQueuedCalls,
                 nanoTime,
                 new Observers(List.copyOf(observers)));
-        return HoldfastClient.start(options, callbackExecutor, codec, listeners);
+        return HoldfastClient.start(options, security, callbackExecutor, codec, listeners);
     }
 
     private static IllegalArgumentException noAddress() {

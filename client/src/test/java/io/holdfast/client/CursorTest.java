@@ -16,6 +16,7 @@ import io.holdfast.client.internal.session.CursorLostException;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.session.SessionStateNotifier;
+import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.NettyChannels;
 import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.protocol.v1.NamesQuery;
@@ -39,7 +40,7 @@ class CursorTest {
     private final FakeCluster cluster = new FakeCluster(2);
     private final ExecutorService executor = Executors.newSingleThreadExecutor(task -> new Thread(task, "callbacks"));
     private final Callbacks callbacks = new Callbacks("test", executor, null);
-    private final NettyChannels channels = new NettyChannels("cursor-test", Observers.NONE);
+    private final NettyChannels channels = new NettyChannels("cursor-test", Observers.NONE, ChannelSecurity.NONE);
     private final SessionKeeper keeper = new SessionKeeper(
             new SessionOptions(
                     List.of(cluster.addresses().split(",")),

@@ -21,8 +21,11 @@ public final class ClusterVersions {
     /** Version from which the weight of stored values limits the commands and timers that read several of them. */
     public static final int VALUE_WEIGHTS = 3;
 
+    /** Version from which the state has users, roles and tokens, and objects record their containers. */
+    public static final int ACCESS_CONTROL = 4;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = VALUE_WEIGHTS;
+    public static final int LATEST = ACCESS_CONTROL;
 
     private ClusterVersions() {}
 

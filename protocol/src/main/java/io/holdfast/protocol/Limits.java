@@ -101,5 +101,14 @@ public final class Limits {
     /** Maximum size of a frame of a session's stream, in bytes. */
     public static final int FRAME_BYTES = 3 << 20;
 
+    /** Maximum size of all users, roles and tokens, in bytes. */
+    public static final int ACCESS_BYTES = 512 << 10;
+
+    /** Maximum number of grants of one role. */
+    public static final int GRANTS_PER_ROLE = 256;
+
+    /** Maximum number of roles of one user. */
+    public static final int ROLES_PER_USER = 16;
+
     private Limits() {}
 }

@@ -26,6 +26,10 @@ class ArchitectureTest {
     private static final List<String> LAYERS = List.of(
             ROOT + ".config",
             ROOT + ".metrics",
+            ROOT + ".audit",
+            ROOT + ".tls",
+            ROOT + ".access",
+            ROOT + ".http",
             ROOT + ".transport",
             ROOT + ".raft",
             ROOT + ".backup",
@@ -34,6 +38,7 @@ class ArchitectureTest {
             ROOT + ".housekeeping",
             ROOT + ".admin",
             ROOT + ".health",
+            ROOT + ".console",
             ROOT + ".node",
             ROOT + ".remote");
 

@@ -4,6 +4,8 @@ package io.holdfast.statemachine;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.EntryApplier;
@@ -38,7 +40,7 @@ public final class Kernel implements AutoCloseable {
         this.store = store;
         Kinds kinds = new Kinds();
         this.applier = new EntryApplier(store, kinds);
-        this.queries = new QueryHandler(kinds);
+        this.queries = new QueryHandler(kinds, applier::policy);
     }
 
     /** Returns the index of the last applied entry; 0 if there is none. */
@@ -64,6 +66,11 @@ public final class Kernel implements AutoCloseable {
     /** Returns the cluster version. */
     public int version() {
         return ClusterVersions.of(applier.meta().getVersion());
+    }
+
+    /** Returns the current access rules. Any thread may call this method. */
+    public Policy policy() {
+        return applier.policy();
     }
 
     /** Returns the number of open sessions. */
@@ -93,15 +100,15 @@ public final class Kernel implements AutoCloseable {
         return applier.apply(index, term, entry, listener);
     }
 
-    /** Answers a query from the state of the context. */
-    public Answer answer(ReadContext context, Query query) {
-        return queries.answer(context, query);
+    /** Answers a query from the state of the context, if the caller has the right. */
+    public Answer answer(ReadContext context, Query query, Caller caller) {
+        return queries.answer(context, query, caller);
     }
 
     /** Answers a query from the state of some committed entry, which may not be the last. */
-    public SnapshotAnswer answerStale(Query query) {
+    public SnapshotAnswer answerStale(Query query, Caller caller) {
         try (StateCursor cursor = openCursor()) {
-            Answer answer = query.getCursor() != 0 ? QueryRefusals.cursorLost().build() : cursor.answer(query);
+            Answer answer = query.getCursor() != 0 ? QueryRefusals.cursorLost().build() : cursor.answer(query, caller);
             return new SnapshotAnswer(answer, cursor.appliedIndex());
         }
     }

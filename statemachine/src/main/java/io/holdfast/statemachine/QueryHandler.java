@@ -10,7 +10,12 @@ import io.holdfast.protocol.v1.NamedObject;
 import io.holdfast.protocol.v1.NamesAnswer;
 import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.ObjectRights;
+import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.access.QueryCheck;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
@@ -19,7 +24,9 @@ import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Answers queries. An answer depends on the state and the query alone. */
 final class QueryHandler {
@@ -28,15 +35,31 @@ final class QueryHandler {
 
     private final Kinds kinds;
 
-    QueryHandler(Kinds kinds) {
+    private final Supplier<Policy> policy;
+
+    /** @param policy returns the current rules, which also apply to the older state of a cursor */
+    QueryHandler(Kinds kinds, Supplier<Policy> policy) {
         this.kinds = kinds;
+        this.policy = policy;
+    }
+
+    Policy policy() {
+        return policy.get();
     }
 
     /** Answers the query from the state of the context. */
-    Answer answer(ReadContext context, Query query) {
+    Answer answer(ReadContext context, Query query, Caller caller) {
+        QueryCheck check = new QueryCheck(new ObjectRights(policy.get(), context.view(), caller));
+        Refusal denied = check.refusal(query);
+        if (denied != null) {
+            return Answer.newBuilder()
+                    .setRevision(context.revision())
+                    .setRefused(denied)
+                    .build();
+        }
         Answer.Builder answer = switch (query.getQuestionCase()) {
-            case INSPECT -> inspect(context, query.getInspect());
-            case NAMES -> names(context.view(), query.getNames());
+            case INSPECT -> inspect(context, query.getInspect(), check);
+            case NAMES -> names(context.view(), query.getNames(), check);
             case OPEN_CURSOR, CLOSE_CURSOR ->
                 QueryRefusals.refused(
                         RefusalCode.INVALID_ARGUMENT,
@@ -46,7 +69,7 @@ final class QueryHandler {
         return answer.setRevision(context.revision()).build();
     }
 
-    private Answer.Builder inspect(ReadContext context, InspectQuery query) {
+    private Answer.Builder inspect(ReadContext context, InspectQuery query, QueryCheck check) {
         ObjectId object = new ObjectId(query.getObject());
         if (query.getObject() == 0) {
             NameRow bound = context.view().get(Tables.NAMES, Tables.NAMES.key(query.getName()));
@@ -66,11 +89,13 @@ final class QueryHandler {
                 .setKind(row.getKind())
                 .setParameters(row.getParameters())
                 .setCreated(object.value());
-        kinds.of(row.getKind()).inspect(context, object, inspection);
+        ReadContext visible =
+                new ReadContext(check.viewForInspection(object.value()), context.now(), context.revision());
+        kinds.of(row.getKind()).inspect(visible, object, inspection);
         return Answer.newBuilder().setInspection(inspection);
     }
 
-    private static Answer.Builder names(View view, NamesQuery query) {
+    private static Answer.Builder names(View view, NamesQuery query, QueryCheck check) {
         if (query.getLimit() < 1 || query.getLimit() > Limits.PAGE_ROWS) {
             return QueryRefusals.refused(
                     RefusalCode.INVALID_ARGUMENT,
@@ -81,8 +106,7 @@ final class QueryHandler {
         Key from = query.getAfter().isEmpty()
                 ? prefix
                 : Tables.NAMES.key(query.getAfter()).next();
-        List<View.Row<NameRow>> rows =
-                view.scan(Tables.NAMES, from.compareTo(prefix) < 0 ? prefix : from, prefix.afterPrefix(), limit);
+        List<View.Row<NameRow>> rows = scan(view, check.visibleNames(), max(from, prefix), prefix.afterPrefix(), limit);
         NamesAnswer.Builder names = NamesAnswer.newBuilder();
         for (View.Row<NameRow> row : rows) {
             ObjectId object = new ObjectId(row.row().getObject());
@@ -95,5 +119,25 @@ final class QueryHandler {
             names.setNext(rows.get(rows.size() - 1).key().text(0));
         }
         return Answer.newBuilder().setNames(names);
+    }
+
+    /** Reads only the visible ranges. A filter after the scan would reveal a hidden name as the end of a page. */
+    private static List<View.Row<NameRow>> scan(
+            View view, List<QueryCheck.NameRange> ranges, Key from, Key to, int limit) {
+        List<View.Row<NameRow>> rows = new ArrayList<>();
+        Key next = from;
+        for (QueryCheck.NameRange range : ranges) {
+            Key begin = max(next, range.from());
+            Key end = range.to().compareTo(to) < 0 ? range.to() : to;
+            if (rows.size() < limit && begin.compareTo(end) < 0) {
+                rows.addAll(view.scan(Tables.NAMES, begin, end, limit - rows.size()));
+                next = end;
+            }
+        }
+        return rows;
+    }
+
+    private static Key max(Key one, Key other) {
+        return one.compareTo(other) < 0 ? other : one;
     }
 }

@@ -3,12 +3,20 @@ package io.holdfast.statemachine;
 
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.SessionDetail;
 import io.holdfast.protocol.v1.SessionSummary;
+import io.holdfast.protocol.v1.WaitGraph;
+import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.ObjectRights;
+import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.lock.LockWaitGraph;
 import io.holdfast.statemachine.rows.MetaRow;
+import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
@@ -67,8 +75,8 @@ public final class StateCursor implements AutoCloseable {
     }
 
     /** Answers a query from the state; refuses it with CURSOR_LOST if the cursor is closed. */
-    public synchronized Answer answer(Query query) {
-        return closed ? QueryRefusals.cursorLost().build() : queries.answer(context(), query);
+    public synchronized Answer answer(Query query, Caller caller) {
+        return closed ? QueryRefusals.cursorLost().build() : queries.answer(context(), query, caller);
     }
 
     /** Returns the cluster version of the state. */
@@ -83,7 +91,36 @@ public final class StateCursor implements AutoCloseable {
      */
     public synchronized List<SessionSummary> sessions(long after, int limit) {
         requireOpen();
-        return SessionSummaries.page(context(), after, limit);
+        return new SessionSummaries(context(), queries.policy()).page(after, limit);
+    }
+
+    /**
+     * Returns the holdings and waits of a session; null if there is no such session.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized @Nullable SessionDetail session(long session) {
+        requireOpen();
+        return new SessionSummaries(context(), queries.policy()).detail(session);
+    }
+
+    /**
+     * Returns the waits for locks, and their cycles.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized WaitGraph waitGraph() {
+        requireOpen();
+        return LockWaitGraph.of(context());
+    }
+
+    /**
+     * Returns the name that decides the rights to an object. It never changes. It is empty for an anonymous object,
+     * and null if there is no such object or if the cursor is closed.
+     */
+    public synchronized @Nullable String nameForRights(long object) {
+        ObjectRow row = closed ? null : ObjectRegistry.find(context().view(), new ObjectId(object));
+        return row == null ? null : ObjectRights.nameOf(row);
     }
 
     /**

@@ -32,8 +32,14 @@ class ArchitectureTest {
     private static final String ROOT = "io.holdfast.statemachine";
 
     /** Shared packages, from the bottom to the top. All other packages have the rules of a kind. */
-    private static final List<String> SHARED =
-            List.of(ROOT + ".log", ROOT + ".rows", ROOT + ".store", ROOT + ".values", ROOT + ".core", ROOT + ".cells");
+    private static final List<String> SHARED = List.of(
+            ROOT + ".log",
+            ROOT + ".rows",
+            ROOT + ".store",
+            ROOT + ".values",
+            ROOT + ".access",
+            ROOT + ".core",
+            ROOT + ".cells");
 
     /** Classes of the module, without its tests. */
     private static final JavaClasses CLASSES = new ClassFileImporter()

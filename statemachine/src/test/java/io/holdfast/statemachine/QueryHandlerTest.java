@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.NamedObject;
 import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.value.ValueDsl;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ class QueryHandlerTest {
         List<String> seen = new ArrayList<>();
         Kernel kernel = script.kernel();
         kernel.apply(kernel.appliedIndex() + 1, 1, entry, (position, context) -> {
-            Answer answer = kernel.answer(context, inspection("V"));
+            Answer answer = kernel.answer(context, inspection("V"), Caller.NODE);
             seen.add(position + ": "
                     + TestValues.tell(answer.getInspection().getValue().getValue()) + " at " + context.now());
         });
@@ -134,7 +135,7 @@ class QueryHandlerTest {
     @Test
     void staleAnswer_isThatOfTheCommittedState() {
         script.play("a open V value q 7 | a created\ntick 5s | -");
-        SnapshotAnswer stale = script.kernel().answerStale(inspection("V"));
+        SnapshotAnswer stale = script.kernel().answerStale(inspection("V"), Caller.NODE);
         assertThat(stale.appliedIndex()).isEqualTo(script.kernel().appliedIndex());
         Answer answer = stale.answer();
         assertThat(answer.getInspection().getValue().getValue()).isEqualTo(TestValues.integer(7));

@@ -19,6 +19,7 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -187,7 +188,13 @@ public final class Script {
     }
 
     public SessionId open(String name) {
+        return open(name, 0);
+    }
+
+    /** Opens a session of the user with that id. */
+    public SessionId open(String name, long user) {
         OpenSession open = OpenSession.newBuilder()
+                .setUser(user)
                 .setClientName(name)
                 .setHost("host-of-" + name)
                 .setTtlNanos(10 * SECOND)
@@ -303,7 +310,8 @@ public final class Script {
     // Queries.
 
     public Answer ask(Query.Builder query) {
-        return kernel.answer(new ReadContext(kernel.view(), kernel.logTime(), kernel.revision()), query.build());
+        return kernel.answer(
+                new ReadContext(kernel.view(), kernel.logTime(), kernel.revision()), query.build(), Caller.NODE);
     }
 
     public Inspection inspect(ObjectId object) {

@@ -3,8 +3,15 @@ package io.holdfast.testing;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
+import io.holdfast.client.TlsOptions;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.remote.AdminLogin;
+import io.holdfast.server.remote.ClusterConnection;
+import io.holdfast.server.remote.CommandFailedException;
+import io.holdfast.server.remote.TrialAccess;
+import io.holdfast.server.tls.TrialCertificates;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,6 +73,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
     private final ClusterFolder folder;
     private final ClusterConfig config;
     private final List<TestNode> nodes;
+    private final ClusterConnection admin;
     private final StateComparison hashes;
     private final List<HoldfastClient> clients = new ArrayList<>();
     private boolean closed;
@@ -76,7 +84,22 @@ public final class HoldfastTestCluster implements AutoCloseable {
         this.nodes = config.members().stream()
                 .map(member -> new TestNode(config.forNode(member.name())))
                 .toList();
-        this.hashes = new StateComparison(config);
+        this.admin =
+                ClusterConnection.to(config, isSecure() ? TrialAccess.login(certificates(), "root") : AdminLogin.NONE);
+        this.hashes = new StateComparison(admin);
+    }
+
+    private boolean isSecure() {
+        return !config.security().tls().isEmpty();
+    }
+
+    private TrialCertificates certificates() {
+        return TestConfig.certificates(folder.path());
+    }
+
+    /** Returns the connections to the Admin services, as root. */
+    ClusterConnection admin() {
+        return admin;
     }
 
     /** Starts one node, and waits until it serves. */
@@ -99,15 +122,15 @@ public final class HoldfastTestCluster implements AutoCloseable {
         return new HoldfastTestClusterBuilder();
     }
 
-    static HoldfastTestCluster start(int size, Duration ttl, Duration grace, @Nullable Path named) {
+    static HoldfastTestCluster start(int size, Duration ttl, Duration grace, @Nullable Path named, boolean isSecure) {
         ClusterFolder folder = ClusterFolder.make(named);
         for (int attempt = 1; ; attempt++) {
             HoldfastTestCluster cluster =
-                    new HoldfastTestCluster(folder, TestConfig.make(size, ttl, grace, folder.path()));
+                    new HoldfastTestCluster(folder, TestConfig.make(size, ttl, grace, folder.path(), isSecure));
             try {
                 cluster.startNodes();
                 return cluster;
-            } catch (NodeStartException | TestClusterException e) {
+            } catch (NodeStartException | TestClusterException | CommandFailedException e) {
                 boolean another = attempt < ATTEMPTS && cluster.mayHaveLostPort(e);
                 cluster.hashes.close();
                 cluster.stopNodes();
@@ -125,6 +148,9 @@ public final class HoldfastTestCluster implements AutoCloseable {
             node.start();
         }
         awaitReady(nodes);
+        if (isSecure()) {
+            TrialAccess.enable(admin);
+        }
     }
 
     /**
@@ -163,6 +189,11 @@ public final class HoldfastTestCluster implements AutoCloseable {
         check();
         HoldfastClientBuilder builder =
                 HoldfastClient.builder().addresses(connectString()).ttl(Duration.ZERO);
+        if (isSecure()) {
+            TrialCertificates files = certificates();
+            builder.tls(TlsOptions.trusting(files.ca())
+                    .withCertificate(files.certificate(TrialAccess.USER), files.key(TrialAccess.USER)));
+        }
         customizer.accept(builder);
         HoldfastClient client = builder.connect();
         synchronized (clients) {
@@ -184,6 +215,12 @@ public final class HoldfastTestCluster implements AutoCloseable {
                 },
                 () -> "There is no leader: " + complaints());
         return leaders.get(0);
+    }
+
+    /** Returns the URL of a node's console, health and metrics, without a path. */
+    public URI console(int node) {
+        return URI.create(
+                config.security().url(config.requireMember(node(node).name()).http()));
     }
 
     /** Returns whether the node runs, which means that it was not stopped. */

@@ -28,6 +28,7 @@ public final class HoldfastTestClusterBuilder {
     private Duration ttl = Duration.ofSeconds(30);
     private Duration grace = Duration.ofSeconds(10);
     private @Nullable Path folder;
+    private boolean isSecure;
 
     HoldfastTestClusterBuilder() {}
 
@@ -85,6 +86,17 @@ public final class HoldfastTestClusterBuilder {
     }
 
     /**
+     * Sets whether all ports use TLS, and the cluster needs authentication. The clients of {@link
+     * HoldfastTestCluster#connect()} are then the user {@code app}, which has all rights to all objects. The folder
+     * {@code tls} in {@link HoldfastTestCluster#folder()} has the files for other clients: {@code ca.pem}, and {@code
+     * client-root.pem} and {@code client-root.key} for the administrator. Default: false.
+     */
+    public HoldfastTestClusterBuilder secure(boolean secure) {
+        this.isSecure = secure;
+        return this;
+    }
+
+    /**
      * Starts the cluster, and waits until it serves.
      *
      * @throws IllegalArgumentException if the grace period is not shorter than the TTL
@@ -94,7 +106,7 @@ public final class HoldfastTestClusterBuilder {
         if (grace.compareTo(ttl) >= 0) {
             throw new IllegalArgumentException("The grace, " + grace + ", must be shorter than the ttl, " + ttl);
         }
-        return HoldfastTestCluster.start(nodes, ttl, grace, folder);
+        return HoldfastTestCluster.start(nodes, ttl, grace, folder, isSecure);
     }
 
     private static Duration within(Duration least, Duration given, String what) {

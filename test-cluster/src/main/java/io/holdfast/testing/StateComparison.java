@@ -3,7 +3,6 @@ package io.holdfast.testing;
 
 import io.holdfast.protocol.v1.StateHash;
 import io.holdfast.protocol.v1.StateHashTicket;
-import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
@@ -18,8 +17,9 @@ final class StateComparison implements AutoCloseable {
 
     private final ClusterConnection admin;
 
-    StateComparison(ClusterConfig config) {
-        this.admin = ClusterConnection.to(config);
+    /** @param admin is closed with this comparison */
+    StateComparison(ClusterConnection admin) {
+        this.admin = admin;
     }
 
     /** Returns the common hash of these nodes at one log index. */

@@ -7,8 +7,13 @@ import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.LoggingConfig;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.SecurityConfig;
+import io.holdfast.server.remote.TrialAccess;
+import io.holdfast.server.tls.TrialCertificates;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -29,7 +34,7 @@ final class TestConfig {
      * Returns a configuration with nodes {@code n1}, {@code n2} … on free ports, and their data in folders of the same
      * names.
      */
-    static ClusterConfig make(int nodes, Duration ttl, Duration grace, Path folder) {
+    static ClusterConfig make(int nodes, Duration ttl, Duration grace, Path folder, boolean isSecure) {
         Iterator<Integer> ports = FreePorts.pick(3 * nodes);
         List<MemberConfig> members = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
@@ -55,7 +60,29 @@ final class TestConfig {
                 new NodeConfig.Disk(64L * MEBI, 16L * MEBI),
                 ClusterVersions.LATEST,
                 Optional.empty(),
+                isSecure ? withTls(folder, members) : SecurityConfig.DEFAULT,
                 LoggingConfig.DEFAULT,
                 List.of());
+    }
+
+    /** Returns the certificates of a secure cluster in that folder. */
+    static TrialCertificates certificates(Path folder) {
+        return new TrialCertificates(folder.resolve("tls"));
+    }
+
+    private static SecurityConfig withTls(Path folder, List<MemberConfig> members) {
+        Instant now = Instant.now();
+        try {
+            certificates(folder)
+                    .create(
+                            members,
+                            TrialAccess.CLIENTS,
+                            now.minus(Duration.ofDays(1)),
+                            now.plus(Duration.ofDays(365)));
+        } catch (IOException e) {
+            throw new TestClusterException("The certificates cannot be written: " + e, e);
+        }
+        return new SecurityConfig(
+                certificates(folder).config(), SecurityConfig.Audit.DEFAULT, SecurityConfig.Quotas.NONE);
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 /**
  * A cluster of three nodes, with two clients, that all contract tests of a run share, because it takes seconds to
  * start. Tests use different names for their objects. After all tests, the states of its nodes must be equal.
+ * With {@code -Dsecure=true}, it uses TLS and authentication.
  */
 public final class SharedCluster implements BeforeAllCallback {
     private static final AtomicInteger NAMES = new AtomicInteger();
@@ -27,8 +28,12 @@ public final class SharedCluster implements BeforeAllCallback {
     private record Running(HoldfastTestCluster cluster, HoldfastClient client, HoldfastClient other)
             implements AutoCloseable {
         static Running start() {
-            HoldfastTestCluster cluster =
-                    HoldfastTestCluster.builder().nodes(3).ttl(TTL).grace(GRACE).start();
+            HoldfastTestCluster cluster = HoldfastTestCluster.builder()
+                    .nodes(3)
+                    .secure(Boolean.getBoolean("secure"))
+                    .ttl(TTL)
+                    .grace(GRACE)
+                    .start();
             return new Running(
                     cluster,
                     cluster.connect(builder -> builder.clientName("one")),

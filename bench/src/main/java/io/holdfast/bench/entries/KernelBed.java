@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.gateway.EntryPace;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.log.LogEntry;
@@ -171,7 +172,7 @@ final class KernelBed implements AutoCloseable {
         timed(timings, List.of(), (position, context) -> {
             long before = kernel.work();
             for (int i = 0; i < LONG_QUERIES_AN_ENTRY && kernel.work() - before < EntryPace.QUERY_UNITS; i++) {
-                requireAnswered(kernel.answer(context, asked));
+                requireAnswered(kernel.answer(context, asked, Caller.NODE));
             }
         });
         return new Entries(timings);

@@ -18,6 +18,7 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
@@ -153,7 +154,7 @@ public class ListApplyBenchmark {
                         .setObject(list)
                         .setGet(ListGet.newBuilder().setIndex(index)))
                 .build();
-        return kernel.answer(new ReadContext(kernel.view(), kernel.logTime(), kernel.revision()), query);
+        return kernel.answer(new ReadContext(kernel.view(), kernel.logTime(), kernel.revision()), query, Caller.NODE);
     }
 
     /** Replaces one element. */

@@ -62,6 +62,7 @@ public final class ClientProcess implements AutoCloseable {
                 .redirectError(ProcessBuilder.Redirect.appendTo(
                         folder.resolve(name + ".err").toFile()));
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        ClusterClients.export(builder.environment());
         ClientProcess client = new ClientProcess(name, Children.start(builder));
         Thread reader = new Thread(client::read, "events-of-" + name);
         reader.setDaemon(true);

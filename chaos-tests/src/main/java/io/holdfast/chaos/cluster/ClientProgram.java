@@ -38,8 +38,7 @@ final class ClientProgram {
         // Do this first: the parent process may end before the client is connected.
         Thread listening = new Thread(program::listen, "stdin");
         listening.start();
-        HoldfastClient client = HoldfastClient.builder()
-                .addresses(args[0])
+        HoldfastClient client = ClusterClients.builder(args[0])
                 .clientName(args[1])
                 .ttl(Duration.ofMillis(Long.parseLong(args[2])))
                 .connectTimeout(Duration.ofSeconds(60))

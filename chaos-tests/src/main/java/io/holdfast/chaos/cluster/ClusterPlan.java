@@ -17,12 +17,14 @@ import java.util.function.Function;
  * @param settings additional YAML for the configuration, such as {@code "snapshots: {log-bytes: 1MiB}\n"}
  * @param jvmOptions additional options for the JVM of every node
  * @param environment additional environment variables for the process of a node
+ * @param isSecure whether all ports use TLS, and the cluster needs authentication
  */
 public record ClusterPlan(
         List<NodeHost> hosts,
         String settings,
         List<String> jvmOptions,
-        Function<MemberConfig, Map<String, String>> environment) {
+        Function<MemberConfig, Map<String, String>> environment,
+        boolean isSecure) {
     private static final String BEYOND_LOOPBACK = "insecure: true\n";
 
     public ClusterPlan {
@@ -32,16 +34,20 @@ public record ClusterPlan(
 
     /** Returns a plan for nodes with the default configuration. */
     public static ClusterPlan of(int nodes) {
-        return new ClusterPlan(Collections.nCopies(nodes, NodeHost.LOOPBACK), "", List.of(), member -> Map.of());
+        return new ClusterPlan(Collections.nCopies(nodes, NodeHost.LOOPBACK), "", List.of(), member -> Map.of(), false);
     }
 
     /** Returns a plan for one node on each of these hosts. */
     public static ClusterPlan on(List<NodeHost> hosts) {
-        return new ClusterPlan(hosts, BEYOND_LOOPBACK, List.of(), member -> Map.of());
+        return new ClusterPlan(hosts, BEYOND_LOOPBACK, List.of(), member -> Map.of(), false);
+    }
+
+    public ClusterPlan secure(boolean secure) {
+        return new ClusterPlan(hosts, settings, jvmOptions, environment, secure);
     }
 
     public ClusterPlan withSettings(String yaml) {
-        return new ClusterPlan(hosts, settings + yaml, jvmOptions, environment);
+        return new ClusterPlan(hosts, settings + yaml, jvmOptions, environment, isSecure);
     }
 
     /** Returns a plan with another address for clients than that of loopback. */
@@ -49,19 +55,19 @@ public record ClusterPlan(
         List<NodeHost> reached = hosts.stream()
                 .map(host -> new NodeHost(address, host.nodes(), host.prefix()))
                 .toList();
-        return new ClusterPlan(reached, settings + BEYOND_LOOPBACK, jvmOptions, environment);
+        return new ClusterPlan(reached, settings + BEYOND_LOOPBACK, jvmOptions, environment, isSecure);
     }
 
     /** Returns a plan with more options for the JVM of every node. */
     public ClusterPlan withJvmOptions(String... options) {
         List<String> all = new ArrayList<>(jvmOptions);
         all.addAll(List.of(options));
-        return new ClusterPlan(hosts, settings, all, environment);
+        return new ClusterPlan(hosts, settings, all, environment, isSecure);
     }
 
     /** Returns a plan with more environment variables for the process of every node. */
     public ClusterPlan withEnvironment(Function<MemberConfig, Map<String, String>> variables) {
-        return new ClusterPlan(hosts, settings, jvmOptions, variables);
+        return new ClusterPlan(hosts, settings, jvmOptions, variables, isSecure);
     }
 
     /** Returns a plan whose nodes load the classes in that folder instead of their own. */

@@ -6,10 +6,14 @@ import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.remote.TrialAccess;
+import io.holdfast.server.tls.TrialCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,6 +44,22 @@ public final class ConfigFile {
                 .collect(Collectors.joining("", "cluster: chaos\nnodes:\n", settings));
         Files.move(Files.writeString(file.resolveSibling("next.yaml"), yaml), file, StandardCopyOption.ATOMIC_MOVE);
         return ConfigReader.read(file);
+    }
+
+    static TrialCertificates certificates(Path folder) {
+        return new TrialCertificates(folder.resolve("tls"));
+    }
+
+    /** Creates certificates that stay valid when a clock jumps, and returns their settings. */
+    static String createCertificates(Path folder, List<MemberConfig> members) throws IOException {
+        Duration margin = Duration.ofDays(3_000);
+        certificates(folder)
+                .create(
+                        members,
+                        TrialAccess.CLIENTS,
+                        Instant.now().minus(margin),
+                        Instant.now().plus(margin));
+        return certificates(folder).yaml();
     }
 
     private static String node(MemberConfig node) {

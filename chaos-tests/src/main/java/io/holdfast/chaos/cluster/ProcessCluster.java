@@ -13,9 +13,11 @@ import io.holdfast.protocol.v1.TakeSnapshotRequest;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.CommandFailedException;
 import io.holdfast.server.remote.MemberView;
+import io.holdfast.server.remote.TrialAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +69,11 @@ public final class ProcessCluster implements AutoCloseable {
     private ProcessCluster(Path folder, ClusterConfig config, ClusterPlan plan) {
         this.folder = folder;
         this.config = config;
-        this.admin = ClusterConnection.to(config, MemberConfig::client);
+        this.admin = ClusterConnection.to(
+                config,
+                MemberConfig::client,
+                plan.isSecure() ? TrialAccess.login(ConfigFile.certificates(folder), "root") : AdminLogin.NONE);
+        ClusterClients.use(plan.isSecure() ? Optional.of(ConfigFile.certificates(folder)) : Optional.empty());
         Iterator<NodeHost> hosts = plan.hosts().iterator();
         for (MemberConfig member : config.members()) {
             nodes.put(member.name(), new ServerProcess(config.file(), plan, member, hosts.next()));
@@ -91,6 +97,9 @@ public final class ProcessCluster implements AutoCloseable {
         try {
             cluster.nodes.values().forEach(ServerProcess::start);
             cluster.awaitAllReady();
+            if (plan.isSecure()) {
+                TrialAccess.enable(cluster.admin);
+            }
             return cluster;
         } catch (RuntimeException | Error e) {
             cluster.keepFolder(true);
@@ -119,7 +128,8 @@ public final class ProcessCluster implements AutoCloseable {
                             each.data(),
                             advertised.apply(direct, each)))
                     .toList();
-            return new ProcessCluster(folder, ConfigFile.write(file, members, plan.settings()), plan);
+            String tls = plan.isSecure() ? ConfigFile.createCertificates(folder, members) : "";
+            return new ProcessCluster(folder, ConfigFile.write(file, members, plan.settings() + tls), plan);
         } catch (IOException e) {
             throw new ClusterFaultException("cannot prepare a cluster's folder: " + e.getMessage(), e);
         }

@@ -2,7 +2,6 @@
 package io.holdfast.chaos.cluster;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
@@ -50,10 +49,7 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
 
     /** Returns a new channel to a node. */
     public static ManagedChannel channel(String address) {
-        return NettyChannelBuilder.forTarget(address)
-                .directExecutor()
-                .usePlaintext()
-                .build();
+        return ClusterClients.channel(address).directExecutor().build();
     }
 
     /** Returns a session with the first node that opens one. Commas separate the addresses. */

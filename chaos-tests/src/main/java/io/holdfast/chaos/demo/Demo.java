@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.demo;
 
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.ClusterFaultException;
 import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
@@ -32,6 +33,9 @@ public final class Demo implements Callable<Integer> {
     @Option(names = "--keep", description = "Keep the folder with data and logs.")
     private boolean keep;
 
+    @Option(names = "--secure", description = "Use TLS on all ports, and authentication.")
+    private boolean secure;
+
     private final Reporter reporter = new Reporter();
 
     public static void main(String[] args) {
@@ -59,7 +63,8 @@ public final class Demo implements Callable<Integer> {
 
     private void run() throws InterruptedException {
         reporter.begin("Three nodes");
-        try (ProcessCluster cluster = ProcessCluster.start(ClusterPlan.of(3).shortLived())) {
+        try (ProcessCluster cluster =
+                ProcessCluster.start(ClusterPlan.of(3).shortLived().secure(secure))) {
             // Keep the folder until the end: it contains the logs.
             cluster.keepFolder(true);
             System.out.println("           data and logs are in " + cluster.folder());
@@ -78,8 +83,7 @@ public final class Demo implements Callable<Integer> {
                 .forEach(node -> reporter.report(node + " serves clients at "
                         + cluster.config().requireMember(node).client()));
         reporter.report("all are ready, " + cluster.leader() + " leads");
-        try (HoldfastClient client = HoldfastClient.builder()
-                .addresses(cluster.addresses())
+        try (HoldfastClient client = ClusterClients.builder(cluster.addresses())
                 .clientName("demo")
                 .ttl(TTL)
                 .connect()) {

@@ -16,7 +16,7 @@ final class ReplicationGates {
                     "gateway/RequestRouter.java",
                     "batcher.add(new GatewayRequest.QueryRequest(query, stream, bytes, share));",
                     """
-                    stream.add(query.getId(), Leadership.state.answerStale(query).answer());
+                    stream.add(query.getId(), Leadership.state.answerStale(query, stream.identity.caller()).answer());
                     stream.flush();
                     share.release();
                     """),

@@ -4,6 +4,7 @@ package io.holdfast.chaos.run;
 import io.holdfast.chaos.checker.Findings;
 import io.holdfast.chaos.checker.Verdict;
 import io.holdfast.chaos.cluster.Await;
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.ClusterFaultException;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.cluster.Program;
@@ -104,7 +105,7 @@ public final class ChaosRun {
             Optional<Nodes> nodes = plan.against().isPresent()
                     ? Optional.empty()
                     : Optional.of(new Nodes(
-                            equipment.start(plan.nodes(), bug.map(PlantedBug::classes)),
+                            equipment.start(plan.nodes(), bug.map(PlantedBug::classes), plan.isSecure()),
                             equipment.network(),
                             recorder));
             try {
@@ -222,7 +223,14 @@ public final class ChaosRun {
             remarks.add("The objects of the run remain in the cluster. Their names begin with " + prefix + ".");
         }
         RunPlan replay = new RunPlan(
-                plan.workloads(), faults, plan.seed(), plan.nodes(), plan.rounds(), plan.duration(), plan.against());
+                plan.workloads(),
+                faults,
+                plan.seed(),
+                plan.nodes(),
+                plan.rounds(),
+                plan.duration(),
+                plan.against(),
+                plan.isSecure());
         RunResult result = new RunResult(
                 folder, bug.map(PlantedBug::command).orElse(replay.command()), history, findings, remarks);
         HtmlReport.write(result);
@@ -244,7 +252,7 @@ public final class ChaosRun {
     private boolean deleteObjects() {
         return CompletableFuture.runAsync(() -> {
                     try (HoldfastClient client =
-                            HoldfastClient.connect(plan.against().orElseThrow())) {
+                            ClusterClients.builder(plan.against().orElseThrow()).connect()) {
                         client.objects(prefix).forEach(object -> client.delete(object.name()));
                     }
                 })

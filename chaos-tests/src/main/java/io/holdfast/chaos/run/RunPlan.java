@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param rounds the number of times that the run injects each fault, if it has no duration
  * @param duration the time after which the run begins no further fault
  * @param against the addresses of a cluster that the user runs; empty if the run starts its own
+ * @param isSecure whether the cluster uses TLS and authentication
  */
 public record RunPlan(
         List<String> workloads,
@@ -22,7 +23,19 @@ public record RunPlan(
         int nodes,
         int rounds,
         Optional<Duration> duration,
-        Optional<String> against) {
+        Optional<String> against,
+        boolean isSecure) {
+    /** Creates the plan of a run without TLS and authentication. */
+    public RunPlan(
+            List<String> workloads,
+            List<String> faults,
+            long seed,
+            int nodes,
+            int rounds,
+            Optional<Duration> duration,
+            Optional<String> against) {
+        this(workloads, faults, seed, nodes, rounds, duration, against, false);
+    }
 
     /** @throws IllegalArgumentException if a setting is invalid; the message names the valid values */
     public RunPlan {
@@ -45,6 +58,7 @@ public record RunPlan(
                 + duration.map(time -> " --minutes " + time.toMillis() / 60_000.0)
                         .orElse(" --rounds " + rounds)
                 + against.map(addresses -> " --against " + addresses).orElse(" --nodes " + nodes)
+                + (isSecure ? " --secure" : "")
                 + (workloads.equals(Parts.names(Workload.class)) ? "" : " --workload " + String.join(",", workloads))
                 + (faults.equals(Parts.names(Fault.class))
                         ? ""

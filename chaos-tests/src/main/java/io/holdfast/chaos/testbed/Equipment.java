@@ -60,10 +60,11 @@ public final class Equipment implements AutoCloseable {
      *
      * @param overlay a folder with classes that the nodes load instead of their own
      */
-    public ProcessCluster start(int nodes, Optional<Path> overlay) {
+    public ProcessCluster start(int nodes, Optional<Path> overlay, boolean isSecure) {
         ClusterPlan plan = namespaces
                 .map(each -> ClusterPlan.on(each.hosts()))
                 .orElse(ClusterPlan.of(nodes))
+                .secure(isSecure)
                 .shortLived()
                 .withSettings("snapshots: {log-entries: 3000}\n");
         if (system.isPresent()) {

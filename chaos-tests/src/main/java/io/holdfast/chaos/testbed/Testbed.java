@@ -2,6 +2,7 @@
 package io.holdfast.chaos.testbed;
 
 import io.holdfast.chaos.cluster.Await;
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.network.ProxyNetwork;
@@ -91,8 +92,7 @@ public record Testbed(
 
     /** Returns a new client in this process, whose calls are not recorded. */
     public HoldfastClient connect() {
-        return HoldfastClient.builder()
-                .addresses(clients.addresses())
+        return ClusterClients.builder(clients.addresses())
                 .hostName("chaos")
                 .clientName("run")
                 .connect();

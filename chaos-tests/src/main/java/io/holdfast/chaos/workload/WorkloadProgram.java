@@ -2,6 +2,7 @@
 package io.holdfast.chaos.workload;
 
 import io.holdfast.chaos.cluster.Await;
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.Program;
 import io.holdfast.chaos.history.HistoryFile;
 import io.holdfast.chaos.history.Recorder;
@@ -149,8 +150,7 @@ public final class WorkloadProgram {
     }
 
     HoldfastClient connect(String clientName) {
-        return HoldfastClient.builder()
-                .addresses(addresses)
+        return ClusterClients.builder(addresses)
                 .clientName(clientName)
                 .hostName("chaos")
                 .ttl(TTL)

@@ -9,6 +9,7 @@ import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.MemberView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,6 +79,7 @@ record ClusterReport(List<MemberView> views, Optional<ClusterConfig> config) {
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         otherClusters().ifPresent(warnings::add);
+        warnings.addAll(SecurityWarnings.of(statuses().toList(), Instant.now()));
         Set<String> low = statuses()
                 .flatMap(status -> status.getLowDisksList().stream())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -36,10 +36,11 @@ public final class SessionsCommand extends CommandGroup {
                     after = sessions.get(sessions.size() - 1).getSession();
                 }
             }
-            TextTable table =
-                    new TextTable("SESSION", "CLIENT", "HOST", "TTL", "HOLDINGS", "HANDLES", "WAITS", "OLDEST WAIT");
+            TextTable table = new TextTable(
+                    "SESSION", "USER", "CLIENT", "HOST", "TTL", "HOLDINGS", "HANDLES", "WAITS", "OLDEST WAIT");
             sessions.forEach(each -> table.row(
                     each.getSession(),
+                    each.getUser().isEmpty() ? "-" : each.getUser(),
                     each.getClientName(),
                     each.getHost(),
                     UnitFormat.seconds(each.getTtlNanos()),

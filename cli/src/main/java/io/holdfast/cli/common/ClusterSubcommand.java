@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.common;
 
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -27,6 +31,9 @@ public abstract class ClusterSubcommand extends Subcommand {
             description =
                     "Client addresses of some nodes, as host:port,host:port, instead of a configuration file. Default: $$HOLDFAST_ENDPOINTS.")
     private String endpoints = "";
+
+    @Mixin
+    private LoginOptions login = new LoginOptions();
 
     private String givenEndpoints() {
         if (option.isGiven() && !endpoints.isEmpty()) {
@@ -63,7 +70,20 @@ public abstract class ClusterSubcommand extends Subcommand {
 
     /** Returns connections to the Admin services. The caller closes them. */
     protected final ClusterConnection connect() {
-        return config().map(ClusterConnection::to).orElseGet(() -> ClusterConnection.to(endpoints()));
+        return connect(UnaryOperator.identity());
+    }
+
+    /** Returns connections with a changed login. The caller closes them. */
+    protected final ClusterConnection connect(UnaryOperator<AdminLogin> change) {
+        AdminLogin admin = change.apply(login.admin(config(), endpoints()));
+        return config().map(file -> ClusterConnection.to(file, admin))
+                .orElseGet(() -> ClusterConnection.to(endpoints(), admin));
+    }
+
+    /** Returns the builder of a client with the addresses, TLS and the credentials. */
+    protected final HoldfastClientBuilder client() {
+        return login.configure(HoldfastClient.builder(), config())
+                .addresses(endpoints().stream().map(Endpoint::toString).toList());
     }
 
     /** Makes one call to the leader. */

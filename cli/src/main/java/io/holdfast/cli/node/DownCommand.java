@@ -3,6 +3,7 @@ package io.holdfast.cli.node;
 
 import io.holdfast.cli.common.ConfigOption;
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.LoginOptions;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.server.config.ClusterConfig;
@@ -28,6 +29,9 @@ public final class DownCommand extends Subcommand {
 
     @Mixin
     private ConfigOption option = new ConfigOption();
+
+    @Mixin
+    private LoginOptions login = new LoginOptions();
 
     @Override
     public Integer call() {
@@ -67,7 +71,7 @@ public final class DownCommand extends Subcommand {
      */
     private int reportOthers(ClusterConfig config) {
         int code = ExitCode.OK;
-        try (ClusterConnection cluster = ClusterConnection.to(config)) {
+        try (ClusterConnection cluster = login.connect(config)) {
             for (MemberView view : cluster.views()) {
                 if (view.status().isPresent() && LocalNode.isHere(config, view.name())) {
                     warn(view.name() + " still runs (process "

@@ -2,6 +2,7 @@
 package io.holdfast.cli.node;
 
 import io.holdfast.cli.common.ConfigOption;
+import io.holdfast.cli.common.LoginOptions;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.NodeConfig;
@@ -33,6 +34,9 @@ public final class RecoverCommand extends Subcommand {
     @Mixin
     private ConfigOption option = new ConfigOption();
 
+    @Mixin
+    private LoginOptions login = new LoginOptions();
+
     @Option(
             names = {"-n", "--node"},
             paramLabel = "NAME",
@@ -59,15 +63,15 @@ public final class RecoverCommand extends Subcommand {
                 Map.of("node", node, "previous_files", archive));
     }
 
-    private static void requireStopped(ClusterConfig config) {
-        try (ClusterConnection cluster = ClusterConnection.to(config)) {
+    private void requireStopped(ClusterConfig config) {
+        try (ClusterConnection cluster = login.connect(config)) {
             List<MemberView> views = cluster.views();
             if (views.stream().anyMatch(MemberView::serves)) {
                 throw new CommandFailedException(
                         "the cluster has a leader, so it needs no recovery; use 'member replace' for a node that has lost its data");
             }
             List<String> running = views.stream()
-                    .filter(view -> view.status().isPresent())
+                    .filter(MemberView::runs)
                     .map(MemberView::name)
                     .toList();
             if (!running.isEmpty()) {

@@ -3,6 +3,7 @@ package io.holdfast.cli.node;
 
 import io.holdfast.cli.common.ConfigOption;
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.LoginOptions;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.cli.common.TextTable;
 import io.holdfast.protocol.v1.NodeState;
@@ -40,6 +41,9 @@ public final class UpCommand extends Subcommand {
     @Mixin
     private ConfigOption option = new ConfigOption();
 
+    @Mixin
+    private LoginOptions login = new LoginOptions();
+
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
@@ -54,7 +58,7 @@ public final class UpCommand extends Subcommand {
         NodeLaunch.prepare(this::warn);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         List<StartLock> locks = new ArrayList<>();
-        try (ClusterConnection cluster = ClusterConnection.to(config)) {
+        try (ClusterConnection cluster = login.connect(config)) {
             lockLocalNodes(config, deadline, locks);
             List<LocalNode> toStart = notRunning(config, cluster);
             for (LocalNode node : toStart) {
@@ -166,10 +170,10 @@ public final class UpCommand extends Subcommand {
     }
 
     private void report(ClusterConfig config, String leader) {
-        TextTable table = new TextTable("NODE", "CLIENTS", "RAFT", "HEALTH AND METRICS", "DATA");
+        TextTable table = new TextTable("NODE", "CLIENTS", "RAFT", "CONSOLE AND METRICS", "DATA");
         for (MemberConfig member : config.members()) {
             AdvertisedAddresses at = member.advertised();
-            table.row(member.name(), at.client(), at.raft(), "http://" + at.http(), member.data());
+            table.row(member.name(), at.client(), at.raft(), config.security().url(at.http()), member.data());
         }
         List<String> endpoints = config.members().stream()
                 .map(member -> member.advertised().client().toString())

@@ -13,7 +13,6 @@ import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.RLockOptions;
 import io.holdfast.client.lock.SharedMutex;
-import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -36,9 +35,7 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (HoldfastClient client = HoldfastClient.builder()
-                .addresses(endpoints().stream().map(Endpoint::toString).toList())
-                .clientName(spec.qualifiedName())
+        try (HoldfastClient client = client().clientName(spec.qualifiedName())
                 .connectTimeout(PATIENCE)
                 .connect()) {
             return run(client);

@@ -175,7 +175,7 @@ class ObjectCommandsTest {
             Thread.sleep(10);
         }
         long session = client.lock("lost").inspect().holder().session();
-        assertThat(run("sessions list")).containsPattern(session + " +holdfast lock ");
+        assertThat(run("sessions list")).containsPattern(session + " +- +holdfast lock ");
         assertThat(run("release lost")).startsWith("2 ");
 
         assertThat(run(endsSession ? "sessions end " + session : "release lost --force"))

@@ -3,6 +3,9 @@ package io.holdfast.server.admin;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.protocol.v1.AccessChange;
+import io.holdfast.protocol.v1.AccessChanged;
+import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.AddMemberRequest;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.BackupChunk;
@@ -11,6 +14,7 @@ import io.holdfast.protocol.v1.CollectGarbageRequest;
 import io.holdfast.protocol.v1.EndSessionRequest;
 import io.holdfast.protocol.v1.EndSessionResponse;
 import io.holdfast.protocol.v1.GarbageCollected;
+import io.holdfast.protocol.v1.GetAccessRequest;
 import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.LeadershipTransferred;
@@ -18,7 +22,6 @@ import io.holdfast.protocol.v1.ListSessionsRequest;
 import io.holdfast.protocol.v1.MemberChanged;
 import io.holdfast.protocol.v1.MemberReplaced;
 import io.holdfast.protocol.v1.NodeStatus;
-import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.protocol.v1.PreVoteResponse;
 import io.holdfast.protocol.v1.RemoveMemberRequest;
@@ -33,13 +36,12 @@ import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.protocol.v1.StatusRequest;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
 import io.holdfast.protocol.v1.TransferLeadershipRequest;
+import io.holdfast.server.access.Login;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.gateway.Gateway;
-import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.LeaderProbe;
-import io.holdfast.server.housekeeping.MemberDisks;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.StateHashService;
@@ -69,12 +71,15 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     private final Gateway gateway;
     private final PeerDiscovery peers;
     private final Supplier<@Nullable RaftNode> raft;
-    private final StatusReport status;
+    private final NodeOperations operations;
     private final MemberChanges changes;
     /** Runs administration calls. They wait for disks and for other nodes, which network threads must not do. */
     private final LimitedCalls calls;
     /** Runs status calls, which read from the disk and must not wait for administration calls. */
     private final LimitedCalls statusCalls;
+
+    /** Runs pre-votes, which need no credentials and must not displace other calls. */
+    private final LimitedCalls preVotes;
 
     private final LimitedCalls staleReads;
     private final LimitedCalls backups;
@@ -85,8 +90,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             Gateway gateway,
             PeerDiscovery peers,
             MemberChanges changes,
-            DiskGuard disk,
-            MemberDisks memberDisks,
+            NodeOperations operations,
             Supplier<@Nullable RaftNode> raft,
             LimitMetrics metrics) {
         this.config = config;
@@ -94,13 +98,14 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         this.gateway = gateway;
         this.peers = peers;
         this.raft = raft;
-        this.status = new StatusReport(config, node, gateway, disk, memberDisks, raft);
+        this.operations = operations;
         this.changes = changes;
         String name = config.self().name();
         this.calls =
                 new LimitedCalls("admin-" + name, CALL_THREADS, "administration calls", "admin-calls", CALLS, metrics);
         this.statusCalls =
                 new LimitedCalls("status-" + name, STATUS_THREADS, "status calls", "status-calls", CALLS, metrics);
+        this.preVotes = new LimitedCalls("pre-votes-" + name, CALL_THREADS, "pre-votes", "pre-votes", CALLS, metrics);
         this.backups = new LimitedCalls("backups-" + name, BACKUPS, "backups", "backups", BACKUPS, metrics);
         this.staleReads = new LimitedCalls(
                 "stale-reads-" + name,
@@ -112,23 +117,11 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     }
 
     private RaftNode raft() throws IOException {
-        RaftNode now = raft.get();
-        if (now == null) {
-            throw new IOException("this node has not joined the cluster yet: " + node.notReady());
-        }
-        return now;
+        return operations.raft();
     }
 
     private RaftNode leader() throws IOException {
-        RaftNode now = raft();
-        if (gateway.leaderTerm() == null) {
-            NotLeader hint = node.hint();
-            throw new IOException(
-                    hint.getLeader().isEmpty()
-                            ? "this node does not lead, and knows no leader; try again later"
-                            : "this node does not lead; use " + hint.getLeader() + " at " + hint.getLeaderAddress());
-        }
-        return now;
+        return operations.leader();
     }
 
     @Override
@@ -139,7 +132,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void preVote(PreVoteRequest request, StreamObserver<PreVoteResponse> caller) {
-        calls.run(
+        preVotes.run(
                 caller,
                 () -> PreVoteResponse.newBuilder()
                         .setGranted(LeaderProbe.of(config, raft(), peers).grants(request))
@@ -148,20 +141,21 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<NodeStatus> caller) {
-        statusCalls.run(caller, status::create);
+        statusCalls.run(caller, operations::status);
     }
 
     @Override
     public void staleRead(StaleReadRequest request, StreamObserver<StaleReadAnswer> caller) {
+        Login login = CallGuard.login();
         staleReads.run(caller, () -> {
             RaftNode now = raft();
             OptionalLong age = now.stalenessNanos(); // must be read first: the answer is not older then
-            SnapshotAnswer answer = now.answerStale(request.getQuery());
+            SnapshotAnswer answer = now.answerStale(request.getQuery(), login.caller());
             if (answer == null) {
                 throw new IOException("this node is installing a snapshot; use another node");
             }
             StaleReadAnswer.Builder read = StaleReadAnswer.newBuilder()
-                    .setAnswer(answer.answer())
+                    .setAnswer(operations.audited(login, "StaleRead", answer.answer()))
                     .setAppliedIndex(answer.appliedIndex())
                     .setCluster(node.cluster());
             age.ifPresent(read::setAgeNanos);
@@ -201,21 +195,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<SnapshotTaken> caller) {
-        calls.run(
-                caller,
-                () -> SnapshotTaken.newBuilder()
-                        .setIndex(raft().takeSnapshot().join())
-                        .setPauseNanos(raft().snapshotPauseNanos())
-                        .build());
+        calls.run(caller, operations::takeSnapshot);
     }
 
     @Override
     public void transferLeadership(TransferLeadershipRequest request, StreamObserver<LeadershipTransferred> caller) {
-        calls.run(
-                caller,
-                () -> LeadershipTransferred.newBuilder()
-                        .setLeader(changes.transfer(leader(), request.getNode()))
-                        .build());
+        calls.run(caller, () -> operations.transferLeadership(request.getNode()));
     }
 
     @Override
@@ -268,11 +253,22 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void listSessions(ListSessionsRequest request, StreamObserver<SessionPage> caller) {
-        staleReads.run(caller, () -> new SessionAdministration(raft(), gateway).list(request.getAfter()));
+        staleReads.run(caller, () -> operations.listSessions(request.getAfter()));
     }
 
     @Override
     public void endSession(EndSessionRequest request, StreamObserver<EndSessionResponse> caller) {
-        calls.run(caller, () -> new SessionAdministration(leader(), gateway).end(request.getSession()));
+        calls.run(caller, () -> operations.endSession(request.getSession()));
+    }
+
+    @Override
+    public void changeAccess(AccessChange change, StreamObserver<AccessChanged> caller) {
+        long user = CallGuard.login().user();
+        calls.run(caller, () -> operations.changeAccess(user, change));
+    }
+
+    @Override
+    public void getAccess(GetAccessRequest request, StreamObserver<AccessRules> caller) {
+        calls.run(caller, operations::access);
     }
 }

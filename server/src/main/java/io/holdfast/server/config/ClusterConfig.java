@@ -24,6 +24,7 @@ public record ClusterConfig(
         NodeConfig.Disk disk,
         int maxVersion,
         Optional<String> meteredQueues,
+        SecurityConfig security,
         LoggingConfig logging,
         List<String> warnings) {
     public ClusterConfig {
@@ -63,6 +64,7 @@ public record ClusterConfig(
                 snapshots,
                 disk,
                 maxVersion,
-                meteredQueues);
+                meteredQueues,
+                security);
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,8 @@ public final class ConfigReader {
             "cluster",
             "nodes",
             "insecure",
+            "tls",
+            "audit",
             "sessions",
             "limits",
             "raft",
@@ -35,16 +38,19 @@ public final class ConfigReader {
             "metrics",
             "logging");
     private static final List<String> SESSIONS = List.of("ttl", "min-ttl", "max-ttl", "grace");
-    private static final List<String> LIMITS = List.of(
-            "value-bytes",
-            "in-flight",
-            "queued-bytes",
-            "unsent-bytes",
-            "sessions",
-            "connections",
-            "unopened-connections",
-            "stale-reads",
-            "state-hashes");
+    private static final List<String> LIMITS = Stream.concat(
+                    Stream.of(
+                            "value-bytes",
+                            "in-flight",
+                            "queued-bytes",
+                            "unsent-bytes",
+                            "sessions",
+                            "connections",
+                            "unopened-connections",
+                            "stale-reads",
+                            "state-hashes"),
+                    SecurityConfig.QUOTAS.stream())
+            .toList();
     private static final List<String> RAFT =
             List.of("election-min", "election-max", "entries-in-flight", "entry-bytes");
     private static final List<String> SNAPSHOTS = List.of("log-bytes", "log-entries", "interval");
@@ -64,7 +70,7 @@ public final class ConfigReader {
         MemberConfig self = config.requireMember(node);
         if (!config.insecure()) {
             Section nodes = Section.of(root.mapping("nodes"), names(config));
-            requireLoopback(nodes.section(node, MemberReader.KEYS), self);
+            requireLoopback(nodes.section(node, MemberReader.KEYS), self, config.security());
         }
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
         return config.forNode(node);
@@ -98,6 +104,7 @@ public final class ConfigReader {
                 disk(root.section("disk", DISK)),
                 root.count("max-version", ClusterVersions.LATEST, ClusterVersions.FIRST, ClusterVersions.LATEST),
                 metrics.has("queues") ? Optional.of(metrics.text("queues")) : Optional.empty(),
+                SecurityConfig.read(root, root.section("limits", LIMITS)),
                 LoggingConfig.read(root),
                 warnings(file, members.size()));
     }
@@ -193,16 +200,16 @@ public final class ConfigReader {
         return config.members().stream().map(MemberConfig::name).toList();
     }
 
-    private static void requireLoopback(Section node, MemberConfig self) {
+    private static void requireLoopback(Section node, MemberConfig self, SecurityConfig security) {
         Map<String, Endpoint> endpoints = Map.of("client", self.client(), "raft", self.raft(), "http", self.http());
         for (String key : MemberReader.ENDPOINTS) {
             Endpoint endpoint = endpoints.get(key);
             try {
-                if (endpoint != null && !endpoint.isLoopback()) {
+                if (endpoint != null && security.tls(key).isEmpty() && !endpoint.isLoopback()) {
                     throw node.error(
                             key,
-                            endpoint + " accepts connections from other machines, and this release has no TLS; use a"
-                                    + " loopback address, or write 'insecure: true' if you trust the network");
+                            endpoint + " accepts connections from other machines, and has no TLS; configure tls." + key
+                                    + " (see 'holdfast tls init'), use a loopback address, or write 'insecure: true' if you trust the network");
                 }
             } catch (UnknownHostException e) {
                 throw node.error(key, "the host '" + endpoint.host() + "' cannot be resolved to an address");

@@ -26,7 +26,8 @@ public record NodeConfig(
         Snapshots snapshots,
         Disk disk,
         int maxVersion,
-        Optional<String> meteredQueues) {
+        Optional<String> meteredQueues,
+        SecurityConfig security) {
     /** Returns the node with that name in the configuration file. The cluster may have other members. */
     public Optional<MemberConfig> member(String name) {
         return members.stream().filter(member -> member.name().equals(name)).findFirst();

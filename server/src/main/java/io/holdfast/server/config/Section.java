@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -59,6 +60,18 @@ final class Section {
 
     String text(String key) {
         return scalar(required(key));
+    }
+
+    /** Returns a path. A relative path starts at the folder of the configuration file. */
+    Path path(String key) {
+        if (text(key).isBlank()) {
+            throw error(key, "is empty; write a path");
+        }
+        return mapping.location()
+                .file()
+                .toAbsolutePath()
+                .resolveSibling(text(key))
+                .normalize();
     }
 
     Endpoint endpoint(String key) {

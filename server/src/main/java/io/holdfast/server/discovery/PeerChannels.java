@@ -4,28 +4,35 @@ package io.holdfast.server.discovery;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.tls.PortTls;
+import io.holdfast.tls.TlsContext;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Channels to the client ports of other nodes, one for each name. Safe for any thread. */
 final class PeerChannels implements AutoCloseable {
     private record Open(Endpoint address, ManagedChannel channel) {}
 
     private final Map<String, Open> channels = new HashMap<>();
+    private final Optional<PortTls> tls;
     private boolean closed;
+
+    PeerChannels(Optional<PortTls> tls) {
+        this.tls = tls;
+    }
 
     /** Returns a channel that connects without a back-off. Its calls fail if these channels are closed. */
     synchronized ManagedChannel to(String node, Endpoint address) {
+        Optional<TlsContext> context = tls.map(PortTls::context);
         Open open = channels.get(node);
         if (open == null || !open.address().equals(address)) {
             if (open != null) {
                 open.channel().shutdownNow();
             }
-            open = new Open(
-                    address,
-                    NettyChannelBuilder.forAddress(address.host(), address.port())
-                            .usePlaintext()
-                            .build());
+            NettyChannelBuilder channel = NettyChannelBuilder.forAddress(address.host(), address.port());
+            context.ifPresentOrElse(secure -> channel.sslContext(secure.forChannel()), channel::usePlaintext);
+            open = new Open(address, channel.build());
             channels.put(node, open);
         }
         open.channel().resetConnectBackoff();

@@ -5,17 +5,23 @@ import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
+import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.protocol.v1.PreVoteResponse;
+import io.holdfast.protocol.v1.StatusRequest;
+import io.holdfast.server.access.Credentials;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.raft.PeerIds;
+import io.holdfast.server.tls.PortTls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +30,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -43,7 +51,8 @@ public final class PeerDiscovery implements AutoCloseable {
     private final NodeConfig config;
     private final Supplier<String> cluster;
     private final Supplier<List<RaftPeer>> members;
-    private final PeerChannels channels = new PeerChannels();
+    private final Optional<PortTls> tls;
+    private final PeerChannels channels;
 
     /** Ids of foreign clusters that were logged last, by the name under which one of their nodes responds. */
     private final Map<String, String> foreignClusters = new ConcurrentHashMap<>();
@@ -54,7 +63,10 @@ public final class PeerDiscovery implements AutoCloseable {
      * @param cluster returns the id of this node's cluster; empty if it is not known, or if the cluster has none
      * @param members returns the members of the Raft group; empty if they are not known
      */
-    public PeerDiscovery(NodeConfig config, Supplier<String> cluster, Supplier<List<RaftPeer>> members) {
+    public PeerDiscovery(
+            NodeConfig config, Optional<PortTls> tls, Supplier<String> cluster, Supplier<List<RaftPeer>> members) {
+        this.tls = tls;
+        this.channels = new PeerChannels(tls);
         this.config = config;
         this.cluster = cluster;
         this.members = members;
@@ -93,6 +105,37 @@ public final class PeerDiscovery implements AutoCloseable {
                 .toList();
     }
 
+    /**
+     * Returns the status of the other nodes, on behalf of a caller. A node that does not answer, or that refuses the
+     * caller, has only its name and the reason.
+     *
+     * @param authorization the header of the caller; empty if it has none
+     */
+    public List<NodeStatus> statuses(String authorization) {
+        Map<String, Future<NodeStatus>> asked = new TreeMap<>();
+        others().forEach((node, address) -> asked.put(
+                node,
+                AdminGrpc.newFutureStub(channel(node, address))
+                        .withInterceptors(Credentials.sending(authorization))
+                        .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
+                        .status(StatusRequest.getDefaultInstance())));
+        return asked.entrySet().stream()
+                .map(call -> status(call.getKey(), call.getValue()))
+                .toList();
+    }
+
+    private static NodeStatus status(String node, Future<NodeStatus> asked) {
+        try {
+            return Uninterruptibles.getUninterruptibly(asked);
+        } catch (ExecutionException e) {
+            boolean isRefused = Status.fromThrowable(e).getCode() == Status.Code.UNAUTHENTICATED;
+            return NodeStatus.newBuilder()
+                    .setNode(node)
+                    .setNotReady(isRefused ? "shows its status only for a password or a token" : "does not respond")
+                    .build();
+        }
+    }
+
     /** Returns whether the id belongs to another cluster. Returns false if either cluster has no id. */
     public boolean isOther(String id) {
         String own = cluster.get();
@@ -126,6 +169,7 @@ public final class PeerDiscovery implements AutoCloseable {
                     identity.getCluster());
             return Optional.empty();
         } catch (StatusRuntimeException e) {
+            tls.ifPresent(secure -> secure.callFailed(advertised, e));
             LOG.debug("node not reachable node={} status={}", node, e.getStatus());
             return Optional.empty();
         }

@@ -59,12 +59,19 @@ final class Admission {
     /** Returns the command for the log: the command itself, or its refusal. */
     Command admit(Command command) {
         Refusal refusal = refusal(command);
-        if (refusal == null) {
-            return command;
-        }
+        return refusal == null ? command : refuse(command, refusal);
+    }
+
+    /** Counts a refusal that names a limit. */
+    void count(Refusal refusal) {
         if (!refusal.getBound().isEmpty()) {
             refusedBounds.accept(refusal.getBound());
         }
+    }
+
+    /** Returns the command for the log, with a refusal in place of its operation. */
+    Command refuse(Command command, Refusal refusal) {
+        count(refusal);
         return command.toBuilder()
                 .clearGuards()
                 .setRefused(refusal)

@@ -88,9 +88,12 @@ final class FlowControl {
         }
     }
 
-    /** Returns whether the node holds less than its limit, and the stream less than a quarter of it. */
+    /** Returns whether the node holds less than its limit, the stream less than a quarter, and it does not flood. */
     private boolean mayRead(SessionStream stream) {
-        return queuedBytes() < limits.queuedBytes() && stream.waitingBytes() < limits.queuedBytes() / 4;
+        RequestRate rate = stream.rate();
+        return queuedBytes() < limits.queuedBytes()
+                && stream.waitingBytes() < limits.queuedBytes() / 4
+                && (rate == null || rate.mayRead(System.nanoTime()));
     }
 
     /** Reads the paused streams that have room again. */

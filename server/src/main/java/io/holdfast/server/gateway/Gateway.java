@@ -55,7 +55,11 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
      * @param lowDisk returns the name of a node whose disk is low: commands that make the state grow are refused then
      */
     public Gateway(
-            NodeConfig config, ClusterDirectory directory, GatewayMetrics metrics, Supplier<Optional<String>> lowDisk) {
+            NodeConfig config,
+            ClusterDirectory directory,
+            GatewayMetrics metrics,
+            Supplier<Optional<String>> lowDisk,
+            GatewaySecurity security) {
         String node = config.self().name();
         NodeConfig.Counts counts = config.limits().counts();
         SessionLimit sessionLimit = new SessionLimit(counts.sessions(), this::openSessions, metrics.limits());
@@ -71,18 +75,21 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
                 metrics);
         this.operators = new OperatorRequests(batcher, leadership);
         this.cursors = new OpenCursors(node);
-        this.keepAlives = new KeepAliveReceiver(batcher, unopened, leadership);
+        this.keepAlives = new KeepAliveReceiver(batcher, unopened, leadership, this::hasStream);
         FlowControl flow = new FlowControl(config.limits(), batcher);
         OpenStreams open = new OpenStreams(counts.connections(), unopened, metrics.limits());
         this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
+        Permissions permissions = new Permissions(leadership, security);
+        StreamLogins logins = new StreamLogins(security.authenticator(), permissions);
         SessionHandshake handshake =
-                new SessionHandshake(config, directory, batcher, sessionLimit, leadership, streams, metrics);
+                new SessionHandshake(config, directory, batcher, sessionLimit, logins, leadership, streams, metrics);
         this.delivery = new ResultDelivery(leadership, streams, handshake, cursors, operators, batcher, flow, metrics);
         Admission admission = new Admission(
                 config.limits().valueBytes(), lowDisk, metrics.limits()::refused, new VersionGate(leadership::version));
         Admission.loadDescriptors();
-        RequestRouter router = new RequestRouter(admission, batcher, cursors, delivery);
-        this.context = new StreamContext(leadership, directory, handshake, keepAlives, router, streams, flow, metrics);
+        RequestRouter router = new RequestRouter(admission, permissions, batcher, cursors, delivery);
+        this.context = new StreamContext(
+                leadership, directory, handshake, keepAlives, router, permissions, streams, flow, metrics);
         metrics.watch(flow);
         metrics.watch(leadership.pace());
         flow.watch(metrics.limits());
@@ -126,6 +133,10 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     /** Answers the clients that have connected during an election, if there is a leader now. */
     public void answerWaitingClients() {
         context.handshake().answerWaiting();
+    }
+
+    private boolean hasStream(SessionId session) {
+        return streams.of(session) != null;
     }
 
     /** Returns the number of open session streams. */
@@ -221,6 +232,14 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     /** Ends the session streams and keep-alive streams that have sent no message in time. */
     public void endSilentStreams() {
         unopened.endSilent(System.nanoTime());
+    }
+
+    /** Ends the streams whose tokens have expired. */
+    public void endExpiredLogins() {
+        LeaderTerm now = leadership.current();
+        if (now != null) {
+            context.handshake().endInvalid(now);
+        }
     }
 
     /** Closes the cursors that were not used for a minute. */

@@ -23,6 +23,7 @@ final class KeepAliveCall
 
     private final KeepAliveReceiver keepAlives;
     private final ServerCallStreamObserver<KeepAliveAnswer> out;
+    private final ClientConnections.@Nullable Origin origin = ClientConnections.ofThisCall();
     private final Semaphore unanswered = new Semaphore(KeepAliveReceiver.UNANSWERED);
     private volatile @Nullable SessionId session;
     private @Nullable KeepAliveAnswer unsent;
@@ -54,6 +55,9 @@ final class KeepAliveCall
         if (proved == null) {
             session = new SessionId(keepAlive.getSession().getSession());
             proved = keepAlives.begin(this, keepAlive.getSession());
+            if (proved != null && origin != null) {
+                origin.connection().trust();
+            }
         }
         if (proved != null && !isClosed()) {
             keepAlives.arrived(this, proved, keepAlive.getNonce());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class KeepAliveReceiver {
     private final Batcher batcher;
     private final UnopenedStreams unopened;
     private final Leadership leadership;
+    private final Predicate<SessionId> hasStream;
     private final Set<KeepAliveCall> open = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<SessionId, KeepAliveCall> streams = new ConcurrentHashMap<>();
 
@@ -40,8 +42,13 @@ final class KeepAliveReceiver {
         void answer(long nonce);
     }
 
-    /** @param unopened holds the streams without a message */
-    KeepAliveReceiver(Batcher batcher, UnopenedStreams unopened, Leadership leadership) {
+    /**
+     * @param unopened holds the streams without a message
+     * @param hasStream tests whether a session has a stream on this node
+     */
+    KeepAliveReceiver(
+            Batcher batcher, UnopenedStreams unopened, Leadership leadership, Predicate<SessionId> hasStream) {
+        this.hasStream = hasStream;
         this.batcher = batcher;
         this.unopened = unopened;
         this.leadership = leadership;
@@ -71,6 +78,11 @@ final class KeepAliveReceiver {
         if (!now.leases().hasSecret(session, key.getSecret())) {
             stream.end(Status.UNAUTHENTICATED.withDescription(
                     "There is no " + session + " on this node, or the secret is not that of the session."));
+            return null;
+        }
+        // After a failover, the secret alone must not preserve the session of a user whose credentials were revoked.
+        if (now.kernel().policy().isEnabled() && !hasStream.test(session)) {
+            stream.end(Status.UNAVAILABLE.withDescription("The session has no connection."));
             return null;
         }
         KeepAliveCall before = streams.put(session, stream);

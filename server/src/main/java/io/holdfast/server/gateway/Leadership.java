@@ -107,7 +107,7 @@ final class Leadership implements LeadershipListener {
             rows.stream().filter(row -> !row.row().getEnding()).forEach(row -> {
                 SessionId session = new SessionId(row.key().number(0));
                 leases.restore(session, row.row().getTtl(), now);
-                leases.setSecret(session, row.row().getSecret());
+                leases.setOwner(session, row.row());
             });
             current = new LeaderTerm(term, kernel, log, new LogClock(kernel.logTime()), leases, pace);
             LOG.info("leadership gained node={} term={} sessions={}", node, term, rows.size());

@@ -136,7 +136,10 @@ final class OpenCursors implements AutoCloseable {
         deferringBatches.addAndGet(batches);
         boolean isAccepted = submit(() -> {
             try (cursor) {
-                queries.forEach(each -> answerAndSend(each.stream(), each.query(), () -> cursor.answer(each.query())));
+                queries.forEach(each -> answerAndSend(
+                        each.stream(),
+                        each.query(),
+                        () -> cursor.answer(each.query(), each.stream().identity.caller())));
             } finally {
                 deferringBatches.addAndGet(-batches);
                 shares.forEach(WindowShare::release);
@@ -195,7 +198,7 @@ final class OpenCursors implements AutoCloseable {
             close(query.getCursor(), cursor);
             return Answer.getDefaultInstance();
         }
-        Answer answer = cursor.cursor.answer(query);
+        Answer answer = cursor.cursor.answer(query, stream.identity.caller());
         cursor.usedAt = System.nanoTime();
         return answer;
     }

@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.log.CollectGarbage;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.MarkState;
+import io.holdfast.statemachine.log.UserRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Appends the requests of operators to the log. Each future completes when an entry has done the request. If leadership
@@ -25,6 +31,12 @@ public final class OperatorRequests {
     private final Queue<CompletableFuture<ApplyResult.CollectionResult>> collections = new ConcurrentLinkedQueue<>();
     /** Collections whose entry was applied. They complete with the collection that runs. */
     private final Queue<CompletableFuture<ApplyResult.CollectionResult>> running = new ConcurrentLinkedQueue<>();
+
+    /** Requests of users that wait for their entry, by their ids. */
+    private final Map<Long, CompletableFuture<Outcome>> requests = new ConcurrentHashMap<>();
+
+    /** Requests that are applied, and wait for the end of a revocation. */
+    private final Map<Long, Outcome> decided = new ConcurrentHashMap<>();
 
     OperatorRequests(Batcher batcher, Leadership leadership) {
         this.batcher = batcher;
@@ -56,6 +68,30 @@ public final class OperatorRequests {
         return result;
     }
 
+    /**
+     * Appends the request of a user. The state machine checks the user's right.
+     *
+     * @throws UnsupportedOperationException if the cluster version is too low
+     */
+    public CompletableFuture<Outcome> request(UserRequest.Builder request) {
+        long id = ThreadLocalRandom.current().nextLong(); // entries of earlier leaders may still be applied
+        LogItem item = supported(LogItem.newBuilder().setRequest(request.setId(id)));
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        requests.put(id, outcome);
+        batcher.add(GatewayRequest.Append.of(item));
+        failUnlessLeading();
+        return outcome;
+    }
+
+    private void completeRequests(ApplyResult applied) {
+        applied.requests().forEach(request -> decided.put(request.id(), request.outcome()));
+        if (!decided.isEmpty() && !applied.isRevoking()) {
+            decided.forEach((id, outcome) ->
+                    Optional.ofNullable(requests.remove(id)).ifPresent(waiting -> waiting.complete(outcome)));
+            decided.clear();
+        }
+    }
+
     /** Returns the item, and refuses one that a member could not apply. */
     private LogItem supported(LogItem.Builder builder) {
         LogItem item = builder.build();
@@ -79,6 +115,7 @@ public final class OperatorRequests {
 
     /** Completes the requests that the entry has done. */
     void applied(ApplyResult applied) {
+        completeRequests(applied);
         for (int i = 0; i < applied.marks() && !marks.isEmpty(); i++) {
             marks.remove().complete(applied.index());
         }
@@ -97,6 +134,7 @@ public final class OperatorRequests {
         List<CompletableFuture<?>> lost = new ArrayList<>();
         drain(marks, lost);
         drain(collections, lost);
+        requests.keySet().forEach(id -> Optional.ofNullable(requests.remove(id)).ifPresent(lost::add));
         running.clear();
         IllegalStateException reason =
                 new IllegalStateException("This node does not lead any more. Send the request to the new leader.");

@@ -2,6 +2,7 @@
 package io.holdfast.server.gateway;
 
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -150,7 +151,9 @@ final class RequestBatch implements LogBatch.Listener {
     /** Answers a query on this thread, and returns its units of work. */
     private long answerNow(GatewayRequest.QueryRequest query, ReadContext context) {
         long before = term.kernel().work();
-        delivery.answered(query.stream(), query.query().getId(), term.kernel().answer(context, query.query()));
+        Answer answer = term.kernel()
+                .answer(context, query.query(), query.stream().identity.caller());
+        delivery.answered(query.stream(), query.query().getId(), answer);
         long work = term.kernel().work() - before;
         queryWork += work;
         slowQueryWork += query.isSlow() ? work : 0;

@@ -3,10 +3,13 @@ package io.holdfast.server.gateway;
 
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
+import io.holdfast.statemachine.access.Requirement;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.AcknowledgeOutcomes;
 import io.holdfast.statemachine.log.CloseSession;
@@ -23,11 +26,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestRouter {
     private final Admission admission;
+    private final Permissions permissions;
     private final Batcher batcher;
     private final OpenCursors cursors;
     private final ResultDelivery delivery;
 
-    RequestRouter(Admission admission, Batcher batcher, OpenCursors cursors, ResultDelivery delivery) {
+    RequestRouter(
+            Admission admission,
+            Permissions permissions,
+            Batcher batcher,
+            OpenCursors cursors,
+            ResultDelivery delivery) {
+        this.permissions = permissions;
         this.admission = admission;
         this.batcher = batcher;
         this.cursors = cursors;
@@ -48,16 +58,18 @@ final class RequestRouter {
                     LogItem.newBuilder().setClose(close).build(), share));
             return;
         }
+        RequestRate rate = stream.rate();
+        Refusal tooMany = rate == null ? null : rate.count(isExempt(request), System.nanoTime());
         switch (request.getRequestCase()) {
             case COMMAND -> {
                 stream.times.begin(request.getCommand());
-                command(session, request.getCommand(), share);
+                command(session, admit(stream, request.getCommand(), tooMany), share);
             }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
                 batcher.add(new GatewayRequest.StateRead(context -> recall(stream, session, sequence, context), share));
             }
-            case QUERY -> query(stream, request.getQuery(), bytes, share);
+            case QUERY -> query(stream, request.getQuery(), tooMany, bytes, share);
             case ACKNOWLEDGE ->
                 acknowledge(stream, session, request.getAcknowledge().getSequencesList(), share);
             case REQUEST_NOT_SET ->
@@ -67,17 +79,35 @@ final class RequestRouter {
         }
     }
 
+    /** Returns whether a request frees something, or only repeats a result, so that no rate may refuse it. */
+    private static boolean isExempt(Request request) {
+        return request.hasCommand()
+                ? Requirement.of(request.getCommand()).mayGiveBack()
+                : !request.hasQuery() || request.getQuery().hasCloseCursor();
+    }
+
+    /** Returns the command for the log: the command itself, or its refusal. */
+    private Command admit(SessionStream stream, Command command, @Nullable Refusal tooMany) {
+        Refusal refusal = tooMany != null ? tooMany : permissions.refusal(stream.identity, command);
+        return refusal == null ? admission.admit(command) : admission.refuse(command, refusal);
+    }
+
     private void command(SessionId session, Command command, WindowShare share) {
         SessionCommand admitted = SessionCommand.newBuilder()
                 .setSession(session.value())
-                .setCommand(admission.admit(command))
+                .setCommand(command)
                 .build();
         batcher.add(GatewayRequest.Append.of(
                 LogItem.newBuilder().setCommand(admitted).build(), share));
     }
 
-    private void query(SessionStream stream, Query query, int bytes, WindowShare share) {
-        if (query.hasOpenCursor()) {
+    private void query(SessionStream stream, Query query, @Nullable Refusal tooMany, int bytes, WindowShare share) {
+        if (tooMany != null) {
+            admission.count(tooMany);
+            stream.add(query.getId(), Answer.newBuilder().setRefused(tooMany).build());
+            stream.flush();
+            share.release();
+        } else if (query.hasOpenCursor()) {
             batcher.add(new GatewayRequest.CursorRequest(query.getId(), stream, bytes, share));
         } else if (query.getCursor() != 0 || query.hasCloseCursor()) {
             cursors.query(stream, query, share);

@@ -126,6 +126,9 @@ final class ResultDelivery {
             }
         });
         applied.ended().forEach(ended -> ended(term, ended));
+        if (!applied.requests().isEmpty()) { // before their answers, so that a revoked token has no stream by then
+            handshake.endInvalid(term);
+        }
         operators.applied(applied);
         batcher.entryApplied(applied.backlog() > 0, applied.isUnfinished());
         flow.endSlowReaders();

@@ -9,6 +9,8 @@ import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.Welcome;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.log.CloseSession;
@@ -17,6 +19,7 @@ import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Tables;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,8 @@ final class SessionHandshake {
     private final ClusterDirectory directory;
     private final Batcher batcher;
     private final SessionLimit limit;
+    private final SessionQuotas quotas;
+    private final StreamLogins logins;
     private final Leadership leadership;
     private final StreamRegistry streams;
     private final GatewayMetrics metrics;
@@ -46,6 +51,7 @@ final class SessionHandshake {
             ClusterDirectory directory,
             Batcher batcher,
             SessionLimit limit,
+            StreamLogins logins,
             Leadership leadership,
             StreamRegistry streams,
             GatewayMetrics metrics) {
@@ -54,6 +60,8 @@ final class SessionHandshake {
         this.directory = directory;
         this.batcher = batcher;
         this.limit = limit;
+        this.quotas = new SessionQuotas(config.security().quotas(), metrics.limits());
+        this.logins = logins;
         this.leadership = leadership;
         this.streams = streams;
     }
@@ -111,15 +119,26 @@ final class SessionHandshake {
                     "This server supports version " + Limits.PROTOCOL_VERSION + " of the protocol, not version "
                             + hello.getVersion() + ". Use a client of a matching release.",
                     false);
+        } else {
+            logins.authenticate(stream, term.kernel().policy(), () -> authenticated(term, stream, hello));
+        }
+    }
+
+    private void authenticated(LeaderTerm term, SessionStream stream, Hello hello) {
+        if (stream.generation() != leadership.generation()) {
+            stream.notLeader(directory.hint()); // the term has ended during the authentication
         } else if (hello.hasResume()) {
             SessionKey key = hello.getResume();
             SessionId session = new SessionId(key.getSession());
-            if (term.leases().claim(session, key.getSecret(), System.nanoTime())) {
+            // A claim extends the session, so the secret alone must not suffice.
+            if (stream.identity.mayOwn(
+                            term.leases().userOf(session), term.kernel().policy())
+                    && term.leases().claim(session, key.getSecret(), System.nanoTime())) {
                 stream.claimed(() -> term.leases().releaseClaim(session, System.nanoTime()));
             }
             batcher.add(new GatewayRequest.StateRead(context -> resume(term, stream, key, context)));
         } else if (hello.hasLostSession()) {
-            batcher.add(new GatewayRequest.StateRead(context -> replace(stream, hello, context)));
+            batcher.add(new GatewayRequest.StateRead(context -> replace(term, stream, hello, context)));
         } else {
             open(stream, hello);
         }
@@ -129,12 +148,14 @@ final class SessionHandshake {
      * Ends the session that the client has lost, and opens the new one afterwards. It ends the lost session even if the
      * stream has ended: the client will not resume that session. The thread that applies entries calls this method.
      */
-    private void replace(SessionStream stream, Hello hello, ReadContext context) {
+    private void replace(LeaderTerm term, SessionStream stream, Hello hello, ReadContext context) {
         metrics.sessionLost();
         SessionId lost = new SessionId(hello.getLostSession().getSession());
         SessionRow row = context.view().get(Tables.SESSIONS, Tables.SESSIONS.key(lost.value()));
         if (row == null
-                || !Secrets.areEqual(row.getSecret(), hello.getLostSession().getSecret())) {
+                || !Secrets.areEqual(row.getSecret(), hello.getLostSession().getSecret())
+                || (row.getUser() != 0
+                        && !stream.identity.mayOwn(row.getUser(), term.kernel().policy()))) {
             open(stream, hello);
             return;
         }
@@ -151,6 +172,7 @@ final class SessionHandshake {
      * Opens the session of the client that waits for the end of the lost one. The thread that applies entries calls it.
      */
     void ended(SessionId lost) {
+        quotas.release(lost);
         Successor next = successors.remove(lost);
         if (next != null) {
             open(next.stream(), next.hello());
@@ -166,7 +188,11 @@ final class SessionHandshake {
             stream.refuse(problem, false);
             return;
         }
-        String full = limit.begin();
+        String full = quotas.begin(stream);
+        stream.claimed(() -> quotas.release(stream));
+        if (full == null) {
+            full = limit.begin();
+        }
         if (full != null) {
             stream.refuse(full, true);
             return;
@@ -179,6 +205,7 @@ final class SessionHandshake {
                 .setTtlNanos(ttlNanos(hello.getTtlMillis()))
                 .setSecret(ByteString.copyFrom(secret))
                 .setAcknowledgesAtOnce(hello.getAcknowledgesAtOnce())
+                .setUser(stream.identity.login().user())
                 .build();
         batcher.add(new GatewayRequest.SessionOpening(
                 LogItem.newBuilder().setOpen(open).build(), stream));
@@ -211,7 +238,7 @@ final class SessionHandshake {
             stream.sessionEnded(SessionEnded.Reason.UNKNOWN);
         } else if (!Secrets.areEqual(row.getSecret(), key.getSecret())) {
             stream.refuse("The secret is not that of " + session + ".", false);
-        } else {
+        } else if (logins.mayResume(stream, row, term.kernel().policy())) {
             attach(term, stream, session, row);
         }
     }
@@ -248,7 +275,7 @@ final class SessionHandshake {
             return;
         }
         term.leases().restore(session, row.getTtl(), System.nanoTime());
-        term.leases().setSecret(session, row.getSecret());
+        term.leases().setOwner(session, row);
         if (stream != null) {
             close(session); // the client has not received the session's id, and cannot resume it
         }
@@ -261,19 +288,30 @@ final class SessionHandshake {
                 GatewayRequest.Append.of(LogItem.newBuilder().setClose(close).build()));
     }
 
+    /** Ends the streams whose credentials are no longer valid. Any thread may call this method. */
+    void endInvalid(LeaderTerm term) {
+        Policy policy = term.kernel().policy();
+        if (policy.isEnabled()) {
+            logins.endInvalid(streams.all(), policy);
+        }
+    }
+
     /** Discards the sessions that are being opened, because all streams are ended. Any thread may call this method. */
     void clear() {
         openings.clear();
         successors.clear();
         limit.clear();
+        quotas.clear();
     }
 
     /** Attaches the session to the stream, and ends an older stream of the session. */
     private void attach(LeaderTerm term, SessionStream stream, SessionId session, SessionRow row) {
         term.leases().attach(session, row.getTtl(), System.nanoTime());
-        term.leases().setSecret(session, row.getSecret());
+        term.leases().setOwner(session, row);
         SessionStream before = streams.attach(session, stream);
-        stream.welcome(session, welcome(session, row));
+        stream.identity.attached(new Caller(row.getUser(), session.value()));
+        stream.welcome(session, quotas.attached(session, stream), welcome(session, row));
+        logins.endInvalid(List.of(stream), term.kernel().policy()); // the rules may have changed since Hello
         if (before != null && before != stream) {
             before.refuse("The session has a newer connection.", true);
         }

@@ -3,6 +3,7 @@ package io.holdfast.server.gateway;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.statemachine.rows.SessionRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,7 @@ public final class SessionLeases {
 
     private final ConcurrentHashMap<SessionId, LeaseState> leases = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionId, ByteString> secrets = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<SessionId, Long> users = new ConcurrentHashMap<>();
     private final long graceNanos;
 
     /** Lease of one session. Guarded by itself. */
@@ -58,6 +60,17 @@ public final class SessionLeases {
     /** Adds a session that exists at the beginning of the term. Its client has the full time to live to connect. */
     void restore(SessionId session, long ttlNanos, long now) {
         leases.put(session, new LeaseState(ttlNanos, now, true));
+    }
+
+    /** Notes the secret and the user of a session. */
+    void setOwner(SessionId session, SessionRow row) {
+        users.put(session, row.getUser());
+        setSecret(session, row.getSecret());
+    }
+
+    /** Returns the id of the session's user; 0 if it has none, or if there is no such session. */
+    long userOf(SessionId session) {
+        return users.getOrDefault(session, 0L);
     }
 
     /** Notes that a new or resumed session has a connection. */
@@ -178,6 +191,7 @@ public final class SessionLeases {
     void remove(SessionId session) {
         leases.remove(session);
         secrets.remove(session);
+        users.remove(session);
     }
 
     /** Gives each session its full time to live again, because the leader itself was paused. */

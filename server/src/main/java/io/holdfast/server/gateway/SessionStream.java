@@ -17,6 +17,7 @@ import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
+import io.holdfast.server.access.LoginException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -37,13 +38,14 @@ final class SessionStream
     private static final Logger LOG = LoggerFactory.getLogger(SessionStream.class);
 
     final RequestTimes times;
+    final StreamIdentity identity = new StreamIdentity();
 
     private final StreamContext context;
     private final ServerCallStreamObserver<ServerFrame> out;
     private final FrameQueue queue;
     private final ResultSizes sizes = new ResultSizes();
     private final RequestWindow window;
-    private final @Nullable Runnable closeConnection = ClientConnections.closeOfThisCall();
+
     private final Semaphore unanswered = new Semaphore(KeepAliveReceiver.UNANSWERED);
     /** Set by the first thread that ends the stream as slow, so that the metrics count it once. */
     private final AtomicBoolean endedSlow = new AtomicBoolean();
@@ -52,6 +54,7 @@ final class SessionStream
 
     private volatile @Nullable SessionId session;
     private volatile long generation;
+    private volatile @Nullable RequestRate rate;
     private @Nullable Runnable releaseClaim;
     private boolean greeted;
     /** True if the client has sent requests, so that it has received Welcome. */
@@ -86,8 +89,19 @@ final class SessionStream
     }
 
     /** Notes the action that releases the stream's claim to a session when the stream has ended. */
-    synchronized void claimed(Runnable release) {
-        releaseClaim = release;
+    void claimed(Runnable release) {
+        synchronized (this) {
+            releaseClaim = release;
+        }
+        if (isClosed()) { // it may have ended during its authentication
+            releaseClaim();
+        }
+    }
+
+    /** Returns the limit of the session's requests; null if there is none. */
+    @Nullable
+    RequestRate rate() {
+        return rate;
     }
 
     /** Releases the stream's claim to a session, if it has one. */
@@ -224,7 +238,8 @@ final class SessionStream
     // ---- results
 
     /** Attaches the stream to a session, and sends Welcome. */
-    void welcome(SessionId attached, Welcome welcome) {
+    void welcome(SessionId attached, @Nullable RequestRate limit, Welcome welcome) {
+        rate = limit;
         session = attached;
         runContained(
                 () -> queue.send(ServerFrame.newBuilder().setWelcome(welcome).build()));
@@ -243,6 +258,7 @@ final class SessionStream
     /** Adds a result to the next frame of results. Returns whether it is the first one of that frame. */
     boolean add(Result result) {
         try {
+            context.permissions().audit(identity.login(), result);
             int bytes = result.getSerializedSize();
             boolean first = queue.add(result, bytes);
             sizes.learn(result, bytes);
@@ -322,6 +338,14 @@ final class SessionStream
                 .build());
     }
 
+    /** Refuses the credentials, and ends the stream. */
+    void refuseLogin(LoginException refusal) {
+        StreamRefused.Builder refused = StreamRefused.newBuilder().setDetail(refusal.detail());
+        end(ServerFrame.newBuilder()
+                .setRefused(refused.setRetry(refusal.isTemporary()).setUnauthenticated(!refusal.isTemporary()))
+                .build());
+    }
+
     private void end(ServerFrame last) {
         runContained(() -> queue.end(last));
         release();
@@ -349,18 +373,9 @@ final class SessionStream
             LOG.warn("slow stream ended session={} reason={}", session, reason);
             context.metrics().endedSlow(limit);
             runContained(() -> queue.end(Status.RESOURCE_EXHAUSTED.withDescription(reason)));
-            closeConnection();
+            // gRPC ends the stream only after the data in its buffers, which a slow client does not read.
+            identity.closeConnection();
             release();
-        }
-    }
-
-    /**
-     * Closes the TCP connection: gRPC ends the stream only after the data in its buffers, which a slow client does not
-     * read.
-     */
-    private void closeConnection() {
-        if (closeConnection != null) {
-            closeConnection.run();
         }
     }
 
@@ -391,7 +406,7 @@ final class SessionStream
             FatalErrors.rethrowIfFatal(e);
             LOG.debug("stream end not sent session={}", session, e);
         }
-        closeConnection();
+        identity.closeConnection();
         release();
     }
 }

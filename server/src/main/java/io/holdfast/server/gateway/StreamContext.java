@@ -8,6 +8,7 @@ record StreamContext(
         SessionHandshake handshake,
         KeepAliveReceiver keepAlives,
         RequestRouter router,
+        Permissions permissions,
         StreamRegistry streams,
         FlowControl flow,
         GatewayMetrics metrics) {}

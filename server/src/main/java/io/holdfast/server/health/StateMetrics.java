@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.SessionSummary;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.StateCursor;
+import io.holdfast.statemachine.access.Caller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -95,11 +96,11 @@ final class StateMetrics {
         Query names = Query.newBuilder()
                 .setNames(NamesQuery.newBuilder().setPrefix(prefix).setLimit(PAGE))
                 .build();
-        return state.answer(names).getNames().getObjectsList().stream()
+        return state.answer(names, Caller.NODE).getNames().getObjectsList().stream()
                 .filter(object -> object.getKind() == Kind.KIND_QUEUE)
                 .map(queue -> InspectQuery.newBuilder().setObject(queue.getObject()))
                 .map(inspect -> state.answer(
-                                Query.newBuilder().setInspect(inspect).build())
+                                Query.newBuilder().setInspect(inspect).build(), Caller.NODE)
                         .getInspection())
                 .filter(Inspection::hasQueue)
                 .toList();

@@ -78,6 +78,7 @@ public final class Housekeeper implements AutoCloseable {
         disk.check();
         snapshots.tick();
         gateway.endSilentStreams();
+        gateway.endExpiredLogins();
         gateway.closeUnusedCursors();
     }
 

@@ -5,7 +5,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.DefaultChannelPromise;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -17,10 +17,12 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
-import io.grpc.netty.shaded.io.netty.util.concurrent.ImmediateEventExecutor;
+import io.holdfast.server.gateway.ClientConnection;
 import io.holdfast.server.gateway.ClientConnections;
 import io.holdfast.server.metrics.LimitMetrics;
+import io.holdfast.server.tls.PortTls;
 import java.net.SocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -38,6 +40,7 @@ final class ClientEventLoops implements AutoCloseable {
     private final int limit;
     private final LimitMetrics metrics;
     private final ClientConnections connections;
+    private final Optional<PortTls> tls;
     private final boolean epoll = Epoll.isAvailable(); // the same choice as in gRPC
     private final AtomicInteger open = new AtomicInteger();
     private final EventLoopGroup accepting;
@@ -47,13 +50,15 @@ final class ClientEventLoops implements AutoCloseable {
      * @param node the name of the node
      * @param limit maximum number of open connections
      */
-    ClientEventLoops(String node, int limit, LimitMetrics metrics, ClientConnections connections) {
+    ClientEventLoops(
+            String node, int limit, LimitMetrics metrics, ClientConnections connections, Optional<PortTls> tls) {
+        this.tls = tls;
         this.limit = limit;
         this.metrics = metrics;
         this.connections = connections;
         this.accepting =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("accepting-" + node, true), handlers());
-        this.serving = new ConnectionLoops(new DefaultThreadFactory("clients-" + node, true), handlers());
+        this.serving = new MultiThreadIoEventLoopGroup(new DefaultThreadFactory("clients-" + node, true), handlers());
         metrics.watch(LIMIT, limit, open, AtomicInteger::get);
     }
 
@@ -63,43 +68,58 @@ final class ClientEventLoops implements AutoCloseable {
 
     /** Sets these event loops in the builder of a server. */
     NettyServerBuilder use(NettyServerBuilder builder) {
-        Class<? extends ServerChannel> type = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
-        return builder.channelType(type).bossEventLoopGroup(accepting).workerEventLoopGroup(serving);
+        return builder.channelFactory(this::listeningChannel)
+                .bossEventLoopGroup(accepting)
+                .workerEventLoopGroup(serving);
     }
 
-    /** Event loops of accepted connections. They close connections above the limit. */
-    private final class ConnectionLoops extends MultiThreadIoEventLoopGroup {
-        ConnectionLoops(DefaultThreadFactory threads, IoHandlerFactory handlers) {
-            super(0, threads, handlers); // 0 selects Netty's default
-        }
-
-        @Override
-        public ChannelFuture register(Channel connection) {
-            if (open.incrementAndGet() > limit) {
-                open.decrementAndGet();
-                metrics.refused(LIMIT);
-                connection.unsafe().closeForcibly();
-                return new DefaultChannelPromise(connection, ImmediateEventExecutor.INSTANCE).setSuccess();
+    private ServerChannel listeningChannel() {
+        ServerChannel channel = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        // Must get each connection before gRPC: Netty skips a handler that was added after gRPC's for its first write.
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                Channel connection = (Channel) accepted;
+                if (admit(connection)) {
+                    context.fireChannelRead(connection);
+                } else {
+                    connection.unsafe().closeForcibly();
+                }
             }
-            ChannelFuture unused = connection.closeFuture().addListener(closed -> open.decrementAndGet());
-            SocketAddress peer = connection.remoteAddress();
-            if (peer != null) { // null if the client has already reset the connection
-                connections.accepted(peer, () -> closeSoon(connection));
-                unused = connection.closeFuture().addListener(closed -> connections.closed(peer));
-            }
-            return super.register(connection);
-        }
+        });
+        return channel;
+    }
 
-        private static void closeSoon(Channel connection) {
-            Future<?> unused =
-                    connection.eventLoop().schedule(() -> close(connection), CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+    /** Prepares an accepted connection. Returns false if it is above a limit. */
+    private boolean admit(Channel connection) {
+        if (open.get() >= limit) { // only the accepting thread adds connections
+            metrics.refused(LIMIT);
+            return false;
         }
+        SocketAddress peer = connection.remoteAddress(); // null if the client has already reset the connection
+        ClientConnection known = peer == null ? null : connections.accepted(peer, () -> closeSoon(connection));
+        if (peer == null || known == null) {
+            return false;
+        }
+        open.incrementAndGet();
+        ChannelFuture unused = connection.closeFuture().addListener(closed -> {
+            open.decrementAndGet();
+            connections.closed(peer, known);
+        });
+        tls.ifPresent(secure -> secure.accept(connection, "h2", known::verified));
+        connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
+        return true;
+    }
 
-        /** Bypasses the HTTP/2 handler, which would first wait for the streams to end. */
-        private static void close(Channel connection) {
-            ChannelHandlerContext first = connection.pipeline().firstContext();
-            ChannelFuture unused = first == null ? connection.close() : first.close();
-        }
+    private static void closeSoon(Channel connection) {
+        Future<?> unused =
+                connection.eventLoop().schedule(() -> close(connection), CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Bypasses the HTTP/2 handler, which would first wait for the streams to end. */
+    private static void close(Channel connection) {
+        ChannelHandlerContext first = connection.pipeline().firstContext();
+        ChannelFuture unused = first == null ? connection.close() : first.close();
     }
 
     /** Stops the threads without a grace period. */

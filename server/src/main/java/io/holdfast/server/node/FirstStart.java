@@ -4,6 +4,7 @@ package io.holdfast.server.node;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.MemberStatus;
 import io.holdfast.protocol.v1.NodeState;
+import io.holdfast.server.access.NodePolicy;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.discovery.ClusterBootstrap;
 import io.holdfast.server.discovery.VersionAgreement;
@@ -20,7 +21,8 @@ import org.apache.ratis.protocol.RaftPeerId;
  *
  * @param others requests the identities of the other nodes in the configuration
  */
-record FirstStart(NodeConfig config, DataFolder folder, NodeView view, Supplier<List<Identity>> others) {
+record FirstStart(
+        NodeConfig config, DataFolder folder, NodeView view, NodePolicy policy, Supplier<List<Identity>> others) {
     private static final long POLL_MILLIS = 100;
 
     /**
@@ -33,6 +35,9 @@ record FirstStart(NodeConfig config, DataFolder folder, NodeView view, Supplier<
                 new ClusterBootstrap(folder.peerId(), config.members().size() - 1);
         while (true) {
             List<Identity> answers = others.get();
+            if (answers.stream().anyMatch(Identity::getAuthenticationEnabled)) {
+                policy.mark(true);
+            }
             ClusterBootstrap.Decision decision = bootstrap.decide(answers);
             if (decision.state() == NodeState.MEMBER) {
                 becomeMember(decision, answers);

@@ -1,29 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.node;
 
-import io.grpc.Server;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.ServerServiceDefinition;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.admin.AdminService;
 import io.holdfast.server.admin.MemberChanges;
+import io.holdfast.server.admin.NodeOperations;
+import io.holdfast.server.admin.NodeSecurity;
+import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.console.Console;
 import io.holdfast.server.discovery.ClusterBootstrap;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.discovery.VersionAgreement;
-import io.holdfast.server.gateway.ClientConnections;
 import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.gateway.GatewayMetrics;
+import io.holdfast.server.gateway.GatewaySecurity;
 import io.holdfast.server.gateway.LeaderTerm;
 import io.holdfast.server.health.GrpcHealth;
-import io.holdfast.server.health.HealthServer;
+import io.holdfast.server.health.HealthPages;
 import io.holdfast.server.health.NodeMetrics;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.Housekeeper;
 import io.holdfast.server.housekeeping.LeaderProbe;
 import io.holdfast.server.housekeeping.MemberDisks;
 import io.holdfast.server.housekeeping.Watchdog;
+import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.metrics.ApplyMetrics;
 import io.holdfast.server.metrics.RatisMetrics;
 import io.holdfast.server.raft.ClusterIds;
@@ -39,7 +43,6 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
@@ -56,17 +59,6 @@ public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final long TRANSFER_MILLIS = 1_500;
     private static final long JOINING_MILLIS = 1_500;
-    private static final int MAX_MESSAGE_BYTES = 8 << 20;
-    /**
-     * Minutes without a call after which a connection is closed. gRPC channels open a new connection when they need
-     * one.
-     */
-    private static final int IDLE_MINUTES = 5;
-    /**
-     * Maximum number of concurrent calls of one connection. gRPC keeps a call that has ended until the client has read
-     * its last frames, so calls of a client that reads nothing would accumulate.
-     */
-    static final int CALLS_PER_CONNECTION = 1_000;
 
     private final NodeConfig config;
     private final FatalErrorHandler fatalErrors;
@@ -77,17 +69,16 @@ public final class Node implements AutoCloseable {
     private final MemberDisks memberDisks;
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final GatewayMetrics gatewayMetrics = new GatewayMetrics(metrics);
-    private final ClientConnections connections = new ClientConnections();
+    private final NodeSecurity security;
     private final Gateway gateway;
     private final MemberChanges changes;
     private final NodeView view;
     private final NodeMetrics nodeMetrics;
     private final GrpcHealth grpcHealth = new GrpcHealth();
-    private final ClientEventLoops eventLoops;
+    private final ClientPort clients;
     private final CountDownLatch terminated = new CountDownLatch(1);
 
-    private @Nullable Server server;
-    private @Nullable HealthServer health;
+    private @Nullable HttpPort http;
     private @Nullable Thread joining;
     private @Nullable Housekeeper housekeeper;
     private volatile @Nullable RaftNode raft;
@@ -103,17 +94,17 @@ public final class Node implements AutoCloseable {
                 fatalErrors.stop(reason, cause);
             }
         };
-        this.peers = new PeerDiscovery(config, folder::cluster, this::members);
+        AppliedState applied = new AppliedState(() -> raft);
+        this.security = applied.security(config, metrics);
+        this.peers = new PeerDiscovery(config, security.tls().client(), folder::cluster, this::members);
         this.membership = new MembershipCheck(folder, config.members().size(), peers::identities);
         this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
         this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
-        this.view = new NodeView(config, folder, disk, () -> raft);
-        this.eventLoops = new ClientEventLoops(
-                config.self().name(),
-                FileDescriptors.connections(config.limits().counts().connections()),
-                gatewayMetrics.limits(),
-                connections);
-        this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowNode);
+        this.view = new NodeView(config, folder, disk, security.policy(), () -> raft);
+        this.clients = new ClientPort(config, security, gatewayMetrics.limits());
+        GatewaySecurity checks =
+                new GatewaySecurity(security.authenticator(), security.audit(), applied::nameForRights);
+        this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowNode, checks);
         this.changes = new MemberChanges(config, peers, gateway::version);
         this.nodeMetrics = new NodeMetrics(config, metrics, view::notReady);
     }
@@ -132,7 +123,13 @@ public final class Node implements AutoCloseable {
      */
     public static Node start(NodeConfig config, FatalErrorHandler fatalErrors) throws NodeStartException {
         DataFolder folder = DataFolder.open(config);
-        Node node = new Node(config, folder, fatalErrors);
+        Node node;
+        try {
+            node = new Node(config, folder, fatalErrors);
+        } catch (ConfigException e) {
+            folder.close();
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        }
         try {
             node.open();
             return node;
@@ -150,37 +147,26 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw portInUse("raft", self.raft().toString(), e);
         }
+        NodeOperations operations =
+                new NodeOperations(config, view, gateway, changes, disk, memberDisks, () -> raft, security);
+        List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
+        services.add(gateway.bindService());
+        services.add(
+                new AdminService(config, view, gateway, peers, changes, operations, () -> raft, gatewayMetrics.limits())
+                        .bindService());
         try {
-            server = eventLoops
-                    .use(NettyServerBuilder.forAddress(new InetSocketAddress(
-                            self.client().host(), self.client().port())))
-                    .directExecutor()
-                    .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-                    // A connection without a stream uses a socket too, and limits.connections does not count it.
-                    .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
-                    .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
-                    .permitKeepAliveTime(1, TimeUnit.SECONDS)
-                    .permitKeepAliveWithoutCalls(true)
-                    .intercept(connections)
-                    .addService(gateway)
-                    .addServices(grpcHealth.services())
-                    .addService(new AdminService(
-                            config,
-                            view,
-                            gateway,
-                            peers,
-                            changes,
-                            disk,
-                            memberDisks,
-                            () -> raft,
-                            gatewayMetrics.limits()))
-                    .build()
-                    .start();
+            clients.open(services);
         } catch (IOException e) {
             throw portInUse("client", self.client().toString(), e);
         }
         try {
-            health = new HealthServer(self.http(), view::notReady, nodeMetrics::scrape);
+            HealthPages pages = new HealthPages(
+                    view::notReady,
+                    nodeMetrics::scrape,
+                    caller -> security.authenticator()
+                            .authenticate(caller, security.policy().get()),
+                    new Console(config, operations, peers, security));
+            http = new HttpPort(self.http(), security.tls().http(), gatewayMetrics.limits(), pages);
         } catch (IOException e) {
             throw portInUse("http", self.http().toString(), e);
         }
@@ -211,7 +197,8 @@ public final class Node implements AutoCloseable {
                 }
                 return;
             }
-            ClusterBootstrap.Decision decision = new FirstStart(config, folder, view, peers::identities)
+            ClusterBootstrap.Decision decision = new FirstStart(
+                            config, folder, view, security.policy(), peers::identities)
                     .await(version -> gateway.raiseVersion(0, version));
             startRaft(decision.peers());
             // must be last: a leader that adds this node connects to its Raft port at once
@@ -230,6 +217,7 @@ public final class Node implements AutoCloseable {
         RatisMetrics.attach(folder.peerId().toString(), metrics);
         RaftNode started = RaftNode.start(
                 config,
+                security.tls().raft(),
                 ClusterIds.group(config.cluster(), folder.cluster()),
                 folder.peerId(),
                 initialPeers(members),
@@ -294,6 +282,7 @@ public final class Node implements AutoCloseable {
 
     private void updateState() {
         view.noteMembership();
+        security.policy().update();
         grpcHealth.update(notReady().isEmpty(), isServing());
     }
 
@@ -340,18 +329,14 @@ public final class Node implements AutoCloseable {
         if (housekeeper != null) {
             housekeeper.close();
         }
-        if (server != null) {
-            server.shutdown();
-        }
+        clients.stop();
         closeRaft();
         gateway.close();
-        if (server != null) {
-            server.shutdownNow();
+        clients.close();
+        if (http != null) {
+            http.close();
         }
-        eventLoops.close();
-        if (health != null) {
-            health.close();
-        }
+        security.close();
         nodeMetrics.close();
         RatisMetrics.detach(folder.peerId().toString());
         peers.close();

@@ -5,6 +5,7 @@ import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.server.access.NodePolicy;
 import io.holdfast.server.admin.NodeInfo;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.housekeeping.DiskGuard;
@@ -30,10 +31,17 @@ public final class NodeView implements NodeInfo {
     private final NodeConfig config;
     private final DataFolder folder;
     private final DiskGuard disk;
+    private final NodePolicy policy;
     private final Supplier<@Nullable RaftNode> raft;
     private volatile NodeState state = NodeState.FORMING;
 
-    NodeView(NodeConfig config, DataFolder folder, DiskGuard disk, Supplier<@Nullable RaftNode> raft) {
+    NodeView(
+            NodeConfig config,
+            DataFolder folder,
+            DiskGuard disk,
+            NodePolicy policy,
+            Supplier<@Nullable RaftNode> raft) {
+        this.policy = policy;
         this.config = config;
         this.disk = disk;
         this.folder = folder;
@@ -104,6 +112,7 @@ public final class NodeView implements NodeInfo {
                 .setMaxVersion(config.maxVersion())
                 .setRestoredOn(folder.restoredOn())
                 .setDiskLow(disk.isLow())
+                .setAuthenticationEnabled(policy.get().isEnabled())
                 .addAllPeers(members.peers())
                 .setPeersIndex(members.index())
                 .setPeersChanging(members.isChanging())

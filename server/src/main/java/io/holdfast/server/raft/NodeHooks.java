@@ -4,8 +4,10 @@ package io.holdfast.server.raft;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.TransportHooks;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -15,11 +17,17 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /** Connects the transport to the configuration, the {@link VoteGuard} and the metrics of a node. */
-record NodeHooks(NodeConfig config, VoteGuard guard, FollowerTracker followers, ApplyMetrics metrics)
+record NodeHooks(
+        NodeConfig config, Optional<PortTls> tls, VoteGuard guard, FollowerTracker followers, ApplyMetrics metrics)
         implements TransportHooks {
     @Override
     public Endpoint listenAddress() {
         return config.self().raft();
+    }
+
+    @Override
+    public boolean isConfigured(String node) {
+        return config.member(node).isPresent();
     }
 
     @Override

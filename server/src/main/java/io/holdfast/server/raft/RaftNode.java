@@ -5,16 +5,19 @@ import io.holdfast.protocol.v1.LogEnd;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.SocketRpc;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.SnapshotAnswer;
 import io.holdfast.statemachine.StateCursor;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.store.StoreStatistics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -87,6 +90,7 @@ public final class RaftNode implements AutoCloseable {
      */
     public static RaftNode start(
             NodeConfig config,
+            Optional<PortTls> tls,
             RaftGroupId cluster,
             RaftPeerId self,
             Collection<RaftPeer> peers,
@@ -108,7 +112,7 @@ public final class RaftNode implements AutoCloseable {
                 .setGroup(RaftGroup.valueOf(group.id(), peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RaftSettings.of(config, group.storage()))
-                .setParameters(SocketRpc.parameters(new NodeHooks(config, votes, state.followers(), metrics)))
+                .setParameters(SocketRpc.parameters(new NodeHooks(config, tls, votes, state.followers(), metrics)))
                 .setStateMachine(state)
                 .build();
         try {
@@ -258,8 +262,8 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** Answers a query from the state that this node has applied. Returns null while a snapshot is being installed. */
-    public @Nullable SnapshotAnswer answerStale(Query query) {
-        return state.read(live -> live.kernel().answerStale(query)).orElse(null);
+    public @Nullable SnapshotAnswer answerStale(Query query, Caller caller) {
+        return state.read(live -> live.kernel().answerStale(query, caller)).orElse(null);
     }
 
     public StateHashService hashes() {
@@ -279,6 +283,11 @@ public final class RaftNode implements AutoCloseable {
     public OptionalLong stalenessNanos() {
         updateStaleness();
         return staleness.stalenessNanos();
+    }
+
+    /** Returns whether this node had caught up with a leader at some time since it started. It does not block. */
+    public boolean hasCaughtUp() {
+        return staleness.stalenessNanos().isPresent();
     }
 
     /**

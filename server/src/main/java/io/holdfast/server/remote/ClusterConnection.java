@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.remote;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.Status;
+import io.holdfast.protocol.v1.AccessChange;
+import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.MemberStatus;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.StateHash;
@@ -10,6 +14,7 @@ import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.tls.TlsContext;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Connections to the Admin services of all nodes of a cluster, including nodes that are down. */
 public final class ClusterConnection implements AutoCloseable {
@@ -30,30 +34,44 @@ public final class ClusterConnection implements AutoCloseable {
     private static final long POLL_MILLIS = 50;
 
     private final Optional<String> cluster;
+    private final AdminLogin login;
+    private final Optional<TlsContext> tls;
     private final List<MemberConnection> members = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isCold = new AtomicBoolean(true);
 
-    private ClusterConnection(Optional<String> cluster, Stream<MemberConnection> known) {
+    private ClusterConnection(Optional<String> cluster, AdminLogin login) {
         this.cluster = cluster;
-        known.forEach(members::add);
+        this.login = login;
+        this.tls = login.context();
     }
 
-    /** Creates connections to the advertised addresses. They are opened by the first call. */
+    private void add(String name, Endpoint address) {
+        members.add(new MemberConnection(name, address, login, tls));
+    }
+
+    /** Creates connections without credentials to the advertised addresses. They are opened by the first call. */
     public static ClusterConnection to(ClusterConfig config) {
-        return to(config, member -> member.advertised().client());
+        return to(config, AdminLogin.of(config));
+    }
+
+    /** Creates connections to the advertised addresses. */
+    public static ClusterConnection to(ClusterConfig config, AdminLogin login) {
+        return to(config, member -> member.advertised().client(), login);
     }
 
     /** Creates connections to the addresses that the function selects. */
-    public static ClusterConnection to(ClusterConfig config, Function<MemberConfig, Endpoint> address) {
-        return new ClusterConnection(
-                Optional.of(config.cluster()),
-                config.members().stream().map(member -> new MemberConnection(member.name(), address.apply(member))));
+    public static ClusterConnection to(
+            ClusterConfig config, Function<MemberConfig, Endpoint> address, AdminLogin login) {
+        ClusterConnection connection = new ClusterConnection(Optional.of(config.cluster()), login);
+        config.members().forEach(member -> connection.add(member.name(), address.apply(member)));
+        return connection;
     }
 
     /** Creates connections to some nodes, which report the other members. */
-    public static ClusterConnection to(List<Endpoint> endpoints) {
-        return new ClusterConnection(
-                Optional.empty(), endpoints.stream().distinct().map(address -> new MemberConnection("", address)));
+    public static ClusterConnection to(List<Endpoint> endpoints, AdminLogin login) {
+        ClusterConnection connection = new ClusterConnection(Optional.empty(), login);
+        endpoints.stream().distinct().forEach(address -> connection.add("", address));
+        return connection;
     }
 
     /**
@@ -74,7 +92,11 @@ public final class ClusterConnection implements AutoCloseable {
         return members.stream().filter(member -> member.name().equals(name)).findFirst();
     }
 
-    /** Returns the status of the known nodes, and of all members that they report. */
+    /**
+     * Returns the status of the known nodes, and of all members that they report.
+     *
+     * @throws CommandFailedException if the nodes that respond refuse the credentials
+     */
     public List<MemberView> views() {
         List<MemberView> views = poll();
         if (isCold.getAndSet(false)
@@ -105,8 +127,7 @@ public final class ClusterConnection implements AutoCloseable {
             Endpoint address = Endpoint.parse(member.getClientAddress());
             find(address.toString())
                     .ifPresentOrElse(
-                            unnamed -> unnamed.learnName(member.getNode()),
-                            () -> members.add(new MemberConnection(member.getNode(), address)));
+                            unnamed -> unnamed.learnName(member.getNode()), () -> add(member.getNode(), address));
         }
         return !unknown.isEmpty();
     }
@@ -115,10 +136,26 @@ public final class ClusterConnection implements AutoCloseable {
     private List<MemberView> poll() {
         Map<MemberConnection, ListenableFuture<NodeStatus>> asked = new LinkedHashMap<>();
         members.forEach(member -> asked.put(member, member.statusLater(STATUS_PATIENCE)));
-        return asked.entrySet().stream()
+        List<MemberView> views = asked.entrySet().stream()
                 .map(call -> view(call.getKey(), call.getValue()))
                 .sorted(Comparator.comparing(MemberView::name))
                 .toList();
+        if (views.stream().noneMatch(view -> view.status().isPresent())) {
+            asked.values().forEach(ClusterConnection::requireAuthenticated);
+        }
+        return views;
+    }
+
+    private static void requireAuthenticated(ListenableFuture<NodeStatus> done) {
+        try {
+            NodeStatus unused = Futures.getDone(done);
+        } catch (ExecutionException e) {
+            Status status = Status.fromThrowable(e);
+            if (status.getCode() == Status.Code.UNAUTHENTICATED) {
+                throw new CommandFailedException("the cluster runs, but refuses the credentials: "
+                        + status.getDescription() + " See the options --user, --token-file and --cert.");
+            }
+        }
     }
 
     private MemberView view(MemberConnection member, ListenableFuture<NodeStatus> asked) {
@@ -133,7 +170,7 @@ public final class ClusterConnection implements AutoCloseable {
             }
             return new MemberView(member.name(), member.address(), Optional.of(status), "");
         } catch (ExecutionException e) {
-            return new MemberView(member.name(), member.address(), Optional.empty(), MemberConnection.problem(e));
+            return new MemberView(member.name(), member.address(), Optional.empty(), member.problem(e));
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
@@ -213,6 +250,15 @@ public final class ClusterConnection implements AutoCloseable {
                 sleep(POLL_MILLIS);
             }
         }
+    }
+
+    /**
+     * Changes users, roles or tokens.
+     *
+     * @throws CommandFailedException if there is no leader, or if it refuses the change
+     */
+    public AccessChanged changeAccess(AccessChange.Builder change, Duration patience) {
+        return leader(patience).call(patience, admin -> admin.changeAccess(change.build()));
     }
 
     /** Waits between two polls. */

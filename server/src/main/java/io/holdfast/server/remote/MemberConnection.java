@@ -5,7 +5,6 @@ import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.NodeStatus;
@@ -13,9 +12,11 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.StaleReadRequest;
 import io.holdfast.protocol.v1.StatusRequest;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.tls.TlsContext;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -24,19 +25,22 @@ import java.util.function.Function;
  * names the node.
  */
 public final class MemberConnection implements AutoCloseable {
+    /** Beginning of the problem of a node whose handshake has failed. */
+    static final String TLS_FAILED = "TLS failed: ";
+
     private static final Duration READ_PATIENCE = Duration.ofSeconds(5);
 
     private final Endpoint address;
     private final ManagedChannel channel;
+    private final Optional<TlsContext> tls;
     private volatile String name;
 
     /** @param name the name of the node; empty if it is not known yet */
-    MemberConnection(String name, Endpoint address) {
+    MemberConnection(String name, Endpoint address, AdminLogin login, Optional<TlsContext> tls) {
         this.name = name;
+        this.tls = tls;
         this.address = address;
-        this.channel = NettyChannelBuilder.forAddress(address.host(), address.port())
-                .usePlaintext()
-                .build();
+        this.channel = login.channel(address, tls).build();
     }
 
     public Endpoint address() {
@@ -58,6 +62,7 @@ public final class MemberConnection implements AutoCloseable {
     ListenableFuture<NodeStatus> statusLater(Duration patience) {
         // connects at once, without the back-off of gRPC after earlier failures
         channel.resetConnectBackoff();
+        tls.ifPresent(TlsContext::refresh);
         return AdminGrpc.newFutureStub(channel)
                 .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
                 .status(StatusRequest.getDefaultInstance());
@@ -95,8 +100,12 @@ public final class MemberConnection implements AutoCloseable {
     }
 
     /** Returns the reason of a failed call, for an operator. */
-    static String problem(Throwable e) {
+    String problem(Throwable e) {
         Status status = Status.fromThrowable(e);
+        Optional<String> handshake = tls.flatMap(context -> context.explain(e, ""));
+        if (handshake.isPresent()) {
+            return TLS_FAILED + handshake.get();
+        }
         String detail = status.getDescription();
         return switch (status.getCode()) {
             case UNAVAILABLE -> unreachable(status);
@@ -105,7 +114,7 @@ public final class MemberConnection implements AutoCloseable {
                 "does not support this call; it has an earlier release, or this is not the client port of a node";
             case INTERNAL ->
                 String.valueOf(detail).contains("http2")
-                        ? "does not answer with gRPC; use the client port of the node, not its http port"
+                        ? "does not answer with gRPC; use the client port of the node, not its http port, and --ca if it has TLS"
                         : "failed internally (" + detail + "); check its log";
             default -> detail == null ? status.getCode().toString() : detail;
         };
@@ -121,7 +130,7 @@ public final class MemberConnection implements AutoCloseable {
                     + " name service";
         }
         return "does not respond (" + (cause == null ? status.getDescription() : cause.getMessage())
-                + "); is it running?";
+                + "); is it running" + (cause == null ? ", and does it need TLS (--ca)?" : "?");
     }
 
     @Override

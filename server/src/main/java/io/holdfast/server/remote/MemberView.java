@@ -16,6 +16,11 @@ public record MemberView(String name, Endpoint address, Optional<NodeStatus> sta
         return status.map(NodeStatus::getServing).orElse(false);
     }
 
+    /** Returns whether the node has answered, if only with a refusal of the handshake or the connection. */
+    public boolean runs() {
+        return status.isPresent() || problem.startsWith(MemberConnection.TLS_FAILED) || problem.contains("(limits.");
+    }
+
     public boolean ready() {
         return status.map(NodeStatus::getNotReady).map(String::isEmpty).orElse(false);
     }

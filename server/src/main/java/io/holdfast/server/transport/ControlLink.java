@@ -52,6 +52,7 @@ final class ControlLink {
         this.entriesLink = entriesLink;
         this.rounds = rounds;
         this.termRequest = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(server.getId().toByteString())
                 .setReplyId(replicator.getFollowerId().toByteString())
                 .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
                         server.getMemberId().getGroupId()))

@@ -34,7 +34,7 @@ final class FrameSocket {
     record Frame(FrameType type, byte[] body) {}
 
     FrameSocket(Socket socket) throws IOException {
-        socket.setTcpNoDelay(true);
+
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
         this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
     }

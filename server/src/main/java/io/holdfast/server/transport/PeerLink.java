@@ -2,12 +2,14 @@
 package io.holdfast.server.transport;
 
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerLink implements AutoCloseable {
     private final Supplier<Endpoint> address;
+    private final Optional<PortTls> tls;
     private final int connectMillis;
     private @Nullable FrameSocket frames;
     private volatile @Nullable Socket socket;
@@ -29,8 +32,9 @@ final class PeerLink implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param address returns the address of the peer; its host name is resolved for each connection */
-    PeerLink(Supplier<Endpoint> address, int connectMillis) {
+    PeerLink(Supplier<Endpoint> address, Optional<PortTls> tls, int connectMillis) {
         this.address = address;
+        this.tls = tls;
         this.connectMillis = connectMillis;
     }
 
@@ -54,6 +58,7 @@ final class PeerLink implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             frames = null;
             FrameSocket.close(socket);
+            tls.ifPresent(secure -> secure.callFailed(address.get(), e));
             throw e;
         } finally {
             calling = false;
@@ -68,7 +73,8 @@ final class PeerLink implements AutoCloseable {
         }
         Endpoint to = address.get();
         opened.connect(new InetSocketAddress(to.host(), to.port()), connectMillis);
-        frames = new FrameSocket(opened);
+        opened.setTcpNoDelay(true);
+        frames = new FrameSocket(tls.isPresent() ? tls.get().connect(opened, to) : opened);
         return frames;
     }
 

@@ -7,6 +7,8 @@ import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -17,6 +19,8 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -41,17 +45,66 @@ final class PeerRequests implements PeerServer.Handler {
     }
 
     @Override
-    public CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request) throws IOException {
+    public CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender)
+            throws IOException {
         byte[] body = request.body();
+        Sender from = new Sender(isSender);
         return switch (request.type()) {
-            case APPEND -> append(AppendEntriesRequestProto.parseFrom(body));
-            case SNAPSHOT -> CompletableFuture.completedFuture(install(InstallSnapshotRequestProto.parseFrom(body)));
-            case VOTE -> CompletableFuture.completedFuture(vote(RequestVoteRequestProto.parseFrom(body)));
+            case APPEND ->
+                append(from.sent(
+                        AppendEntriesRequestProto.parseFrom(body), AppendEntriesRequestProto::getServerRequest));
+            case SNAPSHOT ->
+                CompletableFuture.completedFuture(install(from.sent(
+                        InstallSnapshotRequestProto.parseFrom(body), InstallSnapshotRequestProto::getServerRequest)));
+            case VOTE ->
+                CompletableFuture.completedFuture(vote(
+                        from.sent(RequestVoteRequestProto.parseFrom(body), RequestVoteRequestProto::getServerRequest)));
             case START_ELECTION ->
-                CompletableFuture.completedFuture(stand(StartLeaderElectionRequestProto.parseFrom(body)));
-            case TERM -> CompletableFuture.completedFuture(term(RaftRpcRequestProto.parseFrom(body)));
+                CompletableFuture.completedFuture(stand(from.sent(
+                        StartLeaderElectionRequestProto.parseFrom(body),
+                        StartLeaderElectionRequestProto::getServerRequest)));
+            case TERM ->
+                CompletableFuture.completedFuture(
+                        term(from.sent(RaftRpcRequestProto.parseFrom(body), header -> header)));
             case REPLY, FAILURE -> throw new ProtocolException("not a request: " + request.type());
         };
+    }
+
+    /** Other end of a connection. A CA may also issue certificates to programs that are no nodes. */
+    private final class Sender {
+        private final Predicate<String> isNamed;
+
+        Sender(Predicate<String> isNamed) {
+            this.isNamed = isNamed;
+        }
+
+        /** Returns the request, if its sender is a node of this cluster that the certificate names. */
+        <R> R sent(R request, Function<R, RaftRpcRequestProto> headerOf) throws IOException {
+            if (hooks.tls().isEmpty()) {
+                return request;
+            }
+            RaftRpcRequestProto header = headerOf.apply(request);
+            String peer = header.getRequestorId().toStringUtf8();
+            String node = peer.substring(0, Math.max(0, peer.indexOf('~')));
+            if (!isNamed.test(node)) {
+                throw new IOException("the Raft certificate of the sender must have its name '" + node
+                        + "' as its common name or as a DNS name");
+            }
+            if (!hooks.isConfigured(node) && !isMember(peer)) {
+                throw new IOException(
+                        "the sender '" + node + "' is no member; add it to the configuration of this node");
+            }
+            return request;
+        }
+
+        private boolean isMember(String peer) throws IOException {
+            for (RaftGroupId group : server.getGroupIds()) {
+                if (server.getDivision(group).getRaftConf().getPeer(RaftPeerId.valueOf(peer)) != null) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     /**

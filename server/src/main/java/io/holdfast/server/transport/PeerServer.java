@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.transport;
 
+import io.holdfast.server.tls.PortTls;
+import io.holdfast.tls.Certificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLSocket;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +37,7 @@ final class PeerServer implements AutoCloseable {
 
     private final ServerSocket listening = new ServerSocket();
     private final Handler handler;
+    private final Optional<PortTls> tls;
     private final String node;
 
     /**
@@ -39,10 +47,17 @@ final class PeerServer implements AutoCloseable {
 
     /** Processes requests. It may block. */
     interface Handler {
-        CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request) throws IOException;
+        /**
+         * Returns the reply.
+         *
+         * @param isSender tests whether the certificate of the connection names a node; always true without TLS
+         */
+        CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender)
+                throws IOException;
     }
 
-    PeerServer(String node, InetSocketAddress address, Handler handler) throws IOException {
+    PeerServer(String node, InetSocketAddress address, Optional<PortTls> tls, Handler handler) throws IOException {
+        this.tls = tls;
         this.node = node;
         this.handler = handler;
         try {
@@ -96,14 +111,17 @@ final class PeerServer implements AutoCloseable {
 
     private void serve(Socket socket) {
         try {
+            socket.setTcpNoDelay(true);
+            Socket secured = tls.isPresent() ? tls.get().accept(socket) : socket;
+            Predicate<String> isSender = senderOf(secured);
             socket.setSoTimeout(IDLE_MILLIS);
-            FrameSocket frames = new FrameSocket(socket);
+            FrameSocket frames = new FrameSocket(secured);
             CompletableFuture<?> replied = CompletableFuture.completedFuture(null);
             while (!listening.isClosed()) {
                 FrameSocket.Frame request = frames.read();
                 replied.join(); // a peer that reads no replies must not occupy more and more threads
                 lastUsed.replace(socket, System.nanoTime());
-                replied = handle(request).handle((reply, failure) -> reply(socket, frames, reply, failure));
+                replied = handle(request, isSender).handle((reply, failure) -> reply(socket, frames, reply, failure));
             }
         } catch (IOException e) {
             LOG.debug("peer disconnected address={} cause={}", socket.getRemoteSocketAddress(), e.toString());
@@ -112,9 +130,18 @@ final class PeerServer implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request) {
+    private static Predicate<String> senderOf(Socket socket) throws IOException {
+        if (!(socket instanceof SSLSocket secure)) {
+            return node -> true;
+        }
+        List<String> names =
+                Certificates.names((X509Certificate) secure.getSession().getPeerCertificates()[0]);
+        return node -> names.contains("CN=" + node) || names.contains("DNS=" + node);
+    }
+
+    private CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender) {
         try {
-            return handler.handle(request);
+            return handler.handle(request, isSender);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -81,8 +81,8 @@ final class Replicator extends LogAppenderBase {
         int electionMax = server.properties().maxRpcTimeoutMs();
         Supplier<Endpoint> address = () -> hooks.addressOf(follower.getPeer());
         this.hooks = hooks;
-        this.link = new PeerLink(address, electionMax);
-        this.control = new ControlLink(this, new PeerLink(address, electionMax), link, rounds);
+        this.link = new PeerLink(address, hooks.tls(), electionMax);
+        this.control = new ControlLink(this, new PeerLink(address, hooks.tls(), electionMax), link, rounds);
         this.roundTrips = hooks.roundTrips(follower.getId());
         this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(server.properties().minRpcTimeoutMs() / 2);
         this.timeoutMillis = 2 * electionMax;

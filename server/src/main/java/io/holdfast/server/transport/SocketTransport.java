@@ -47,7 +47,8 @@ final class SocketTransport implements RaftServerRpc {
 
     @Override
     public void start() throws IOException {
-        listening = new PeerServer(server.getId().toString(), getInetSocketAddress(), new PeerRequests(server, hooks));
+        listening = new PeerServer(
+                server.getId().toString(), getInetSocketAddress(), hooks.tls(), new PeerRequests(server, hooks));
     }
 
     @Override
@@ -96,7 +97,7 @@ final class SocketTransport implements RaftServerRpc {
             throw new IOException(
                     "no address for the peer " + header.getReplyId().toStringUtf8());
         }
-        try (PeerLink link = new PeerLink(() -> hooks.addressOf(peer), TIMEOUT_MILLIS)) {
+        try (PeerLink link = new PeerLink(() -> hooks.addressOf(peer), hooks.tls(), TIMEOUT_MILLIS)) {
             return link.call(type, request, TIMEOUT_MILLIS);
         }
     }

@@ -2,7 +2,9 @@
 package io.holdfast.server.transport;
 
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -20,6 +22,12 @@ public interface TransportHooks {
 
     /** Returns the address on which this node accepts other nodes. */
     Endpoint listenAddress();
+
+    /** Returns the TLS of the connections between nodes; empty if they have none. */
+    Optional<PortTls> tls();
+
+    /** Returns whether the configuration file has a node with that name. */
+    boolean isConfigured(String node);
 
     /** Returns the address at which this node reaches a peer. */
     Endpoint addressOf(RaftPeer peer);

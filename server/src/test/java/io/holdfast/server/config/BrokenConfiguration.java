@@ -34,7 +34,9 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
      * lines.
      */
     private static final String MISTAKES = """
-            cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, sessions, limits, raft, snapshots, disk, max-version, metrics, logging
+            cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, tls, audit, sessions, limits, raft, snapshots, disk, max-version, metrics, logging
+                                ~ tls: {raft: {certificate: a, key: b}} ~ FILE:6: tls.raft: the key 'ca' is missing
+                                ~ tls: {raft: {client-certificates: none}} ~ FILE:6: tls.raft.client-certificates: unknown key; the known keys are certificate, key, ca, crl
             cluster: test       ~                       ~ FILE: the key 'cluster' is missing
             cluster: test       ~ cluster:              ~ FILE:1: cluster: must be a single value, but is nothing
             cluster: test       ~ cluster: a b          ~ FILE:1: cluster: 'a b' is not a valid name; use 1 to 64 letters, digits, '-' and '_'
@@ -66,8 +68,8 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
             127.0.0.1:4501      ~ localhost:4601        ~ FILE:3: nodes.n1.raft: 127.0.0.1:4601 is already used by nodes.n1.client; each needs its own
             ../data/n2          ~ ../x/../data/n1       ~ FILE:4: nodes.n2.data: FOLDER_PARENT/data/n1 is already used by nodes.n1.data; each needs its own
             ../data/n1          ~ ''                    ~ FILE:3: nodes.n1.data: is empty; write the data folder of the node, for example ../data/n1
-            127.0.0.1:4501      ~ 192.0.2.1:4501        ~ FILE:3: nodes.n1.client: 192.0.2.1:4501 accepts connections from other machines, and this release has no TLS; use a loopback address, or write 'insecure: true' if you trust the network
-            127.0.0.1:4701      ~ 192.0.2.1:4701        ~ FILE:3: nodes.n1.http: 192.0.2.1:4701 accepts connections from other machines, and this release has no TLS; use a loopback address, or write 'insecure: true' if you trust the network
+            127.0.0.1:4501      ~ 192.0.2.1:4501        ~ FILE:3: nodes.n1.client: 192.0.2.1:4501 accepts connections from other machines, and has no TLS; configure tls.client (see 'holdfast tls init'), use a loopback address, or write 'insecure: true' if you trust the network
+            127.0.0.1:4701      ~ 192.0.2.1:4701        ~ FILE:3: nodes.n1.http: 192.0.2.1:4701 accepts connections from other machines, and has no TLS; configure tls.http (see 'holdfast tls init'), use a loopback address, or write 'insecure: true' if you trust the network
             127.0.0.1:4601      ~ no.such.host.invalid:1 ~ FILE:3: nodes.n1.raft: the host 'no.such.host.invalid' cannot be resolved to an address
                                 ~ insecure: yes         ~ FILE:6: insecure: 'yes' is not a flag; write true or false
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class PeerDiscoveryTest {
             @Override
             public void preVote(PreVoteRequest request, StreamObserver<PreVoteResponse> caller) {}
         });
-        peers = new PeerDiscovery(configs.node("n1"), () -> "", List::of);
+        peers = new PeerDiscovery(configs.node("n1"), Optional.empty(), () -> "", List::of);
     }
 
     private void answer(Configs configs, String node, boolean isGranted) throws IOException {

@@ -18,6 +18,7 @@ import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -44,7 +45,8 @@ class KeepAliveReceiverTest {
             Configs.of("keep-alives", Path.of("unused"), 1).node("n1"),
             new EmptyDirectory(),
             new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty);
+            Optional::empty,
+            Securities.standalone());
     private final FakeClient client = new FakeClient();
     private final FakeTransport<KeepAliveAnswer> answers = new FakeTransport<>();
     private SessionStream stream;

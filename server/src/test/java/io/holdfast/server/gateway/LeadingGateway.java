@@ -7,6 +7,7 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -33,7 +34,8 @@ final class LeadingGateway implements AutoCloseable {
     }
 
     LeadingGateway(Configs configs, ClusterDirectory directory) {
-        gateway = new Gateway(configs.node("n1"), directory, new GatewayMetrics(metrics), Optional::empty);
+        gateway = new Gateway(
+                configs.node("n1"), directory, new GatewayMetrics(metrics), Optional::empty, Securities.standalone());
         gateway.leadership().leadershipGained(1, kernel, this::apply);
     }
 

@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.fixture.Securities;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Store;
@@ -33,7 +34,8 @@ class OpenCursorsTest {
             Configs.of("cursors", Path.of("unused"), 1).node("n1"),
             new EmptyDirectory(),
             new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty);
+            Optional::empty,
+            Securities.standalone());
     private final OpenCursors cursors = new OpenCursors("n1");
     private final FakeClient client = new FakeClient();
     private final SessionStream stream = (SessionStream) gateway.connect(client);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -24,7 +25,8 @@ class OpenStreamsTest {
             Configs.of("streams", Path.of("unused"), 1).node("n1"),
             new EmptyDirectory(),
             new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty);
+            Optional::empty,
+            Securities.standalone());
     private final List<FakeClient> clients = new ArrayList<>();
     private UnopenedStreams unopened;
 

@@ -16,6 +16,7 @@ import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.Welcome;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Requests;
+import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -38,7 +39,8 @@ class OutcomeLookupTest {
             Configs.of("recalls", Path.of("unused"), 1).node("n1"),
             new EmptyDirectory(),
             new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty);
+            Optional::empty,
+            Securities.standalone());
 
     private CompletableFuture<Void> apply(LogBatch batch) {
         ApplyResult applied = kernel.apply(index.incrementAndGet(), 1, batch.entry(), batch.listener());

@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -96,7 +97,8 @@ class UnopenedStreamsTest {
                         .node("n1"),
                 new EmptyDirectory(),
                 new GatewayMetrics(registry),
-                Optional::empty)) {
+                Optional::empty,
+                Securities.standalone())) {
             FakeTransport<KeepAliveAnswer> keepAlive = new FakeTransport<>();
             gateway.keepAlive(keepAlive);
             FakeClient client = new FakeClient();

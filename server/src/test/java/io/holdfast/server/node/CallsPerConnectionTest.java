@@ -63,7 +63,7 @@ class CallsPerConnectionTest {
 
     @Test
     void callAboveTheLimit_waitsUntilAnotherOneOfTheConnectionHasEnded() throws InterruptedException {
-        int last = Node.CALLS_PER_CONNECTION;
+        int last = ClientPort.CALLS_PER_CONNECTION;
         List<StreamObserver<ClientFrame>> calls = new ArrayList<>();
         for (int i = 0; i <= last; i++) {
             calls.add(call(i));

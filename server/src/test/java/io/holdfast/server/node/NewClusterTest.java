@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.StateHashRequest;
 import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.server.backup.BackupFile;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Eventually;
 import io.holdfast.server.fixture.LocalCluster;
@@ -152,7 +153,8 @@ class NewClusterTest {
                 first.snapshots(),
                 first.disk(),
                 first.maxVersion(),
-                Optional.empty());
+                Optional.empty(),
+                SecurityConfig.DEFAULT);
         new NewCluster(alone, LATER).recover();
         try (Node survivor = Node.start(alone, (reason, cause) -> {});
                 LocalCluster others = new LocalCluster(both)) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -62,6 +63,7 @@ class RaftGroupTest {
                     name,
                     RaftNode.start(
                             configs.node(name),
+                            Optional.empty(),
                             group,
                             peer.getId(),
                             peers,

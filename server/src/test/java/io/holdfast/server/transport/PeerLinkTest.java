@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ class PeerLinkTest {
     private final PeerLink link;
 
     PeerLinkTest() throws IOException {
-        server = new PeerServer("test", new InetSocketAddress(LOOPBACK, 0), request -> {
+        server = new PeerServer("test", new InetSocketAddress(LOOPBACK, 0), Optional.empty(), (request, isSender) -> {
             received.countDown();
             if (request.type() == FrameType.VOTE) {
                 throw new IOException("no vote");
@@ -55,7 +56,7 @@ class PeerLinkTest {
     }
 
     private static PeerLink linkTo(int port) {
-        return new PeerLink(() -> new Endpoint(LOOPBACK.getHostAddress(), port), PATIENCE);
+        return new PeerLink(() -> new Endpoint(LOOPBACK.getHostAddress(), port), Optional.empty(), PATIENCE);
     }
 
     @AfterEach

@@ -33,6 +33,7 @@ final class BreakReason {
         return switch (end) {
             case TIMED_OUT -> "timed out";
             case CANCELLED -> "was interrupted";
+            case DENIED -> "lost its right while it waited";
             case SESSION_ENDED -> "ended its session while it waited";
         };
     }

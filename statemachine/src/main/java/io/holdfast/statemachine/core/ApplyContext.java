@@ -38,6 +38,7 @@ public final class ApplyContext {
     private final Sweeps sweeps = new Sweeps(this);
     private final WaiterQueues waiters = new WaiterQueues(this);
     private final Guards guards = new Guards(this);
+    private final AccessControl access = new AccessControl(this);
     private final Timers timers = new Timers(this);
     private final DeferredWork deferred = new DeferredWork(this);
 
@@ -187,6 +188,11 @@ public final class ApplyContext {
     /** Returns the checks of fencing tokens. */
     public Guards guards() {
         return guards;
+    }
+
+    /** Returns the checks of rights. */
+    public AccessControl access() {
+        return access;
     }
 
     /** Returns the timers, which fire in log time. */

@@ -19,7 +19,9 @@ public final class ApplyResult {
     private final List<Ended> ended = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private final List<ParkedCommand> parked = new ArrayList<>();
+    private final List<RequestOutcome> requests = new ArrayList<>();
     private final long index;
+    private boolean revoking;
     private int marks;
     private long backlog;
     private boolean unfinished;
@@ -45,6 +47,9 @@ public final class ApplyResult {
      * Command that was skipped, because its session violated the protocol. The leader must end the session's stream.
      */
     public record Violation(SessionId session, String detail) {}
+
+    /** Outcome of a request of a user without a session. */
+    public record RequestOutcome(long id, Outcome outcome) {}
 
     /** Command that began to wait. */
     public record ParkedCommand(SessionId session, long sequence) {}
@@ -109,6 +114,24 @@ public final class ApplyResult {
     /** Returns the result of the garbage collection that ended with this entry; null if none did. */
     public @Nullable CollectionResult collected() {
         return collected;
+    }
+
+    /** Returns the outcomes of the requests of users without a session. */
+    public List<RequestOutcome> requests() {
+        return Collections.unmodifiableList(requests);
+    }
+
+    /** Returns whether waits that have lost their right may be left for later entries. */
+    public boolean isRevoking() {
+        return revoking;
+    }
+
+    void setRevoking(boolean isRevoking) {
+        revoking = isRevoking;
+    }
+
+    void addRequest(long id, Outcome outcome) {
+        requests.add(new RequestOutcome(id, outcome));
     }
 
     void setRemaining(long items, boolean isAnythingLeft) {

@@ -5,15 +5,21 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.Kind;
+import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.SessionEnded;
+import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.log.UserRequest;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Rows;
@@ -48,6 +54,7 @@ public final class EntryApplier {
         this.context = new ApplyContext(rows, kinds);
         this.backlog = new Backlog(context, this::apply);
         this.meta = meta(rows);
+        context.access().load();
         if (meta.getVersion() > ClusterVersions.LATEST) {
             throw new IllegalStateException(
                     "the state has version " + meta.getVersion() + ", but this release supports versions up to "
@@ -64,6 +71,11 @@ public final class EntryApplier {
     /** Returns the row that describes how far the committed state is. */
     public MetaRow meta() {
         return meta;
+    }
+
+    /** Returns the current access rules. Any thread may call this. */
+    public Policy policy() {
+        return context.access().policy();
     }
 
     /** Returns the committed rows, for the thread that applies. */
@@ -89,6 +101,7 @@ public final class EntryApplier {
         boolean isWorkLeft = context.sweeps().isPending()
                 || context.garbage().isRunning()
                 || context.deferred().isPending()
+                || context.access().isRevoking()
                 || Backlog.length(meta) > 0;
         return isWorkLeft ? 0 : context.timers().earliest();
     }
@@ -112,10 +125,13 @@ public final class EntryApplier {
         context.limitWork(context.budget().timers());
         fireTimers();
         context.deferred().resume();
+        context.limitWork(context.budget().deferred());
+        context.access().resume();
         context.limitWork(context.budget().items());
         backlog.apply(entry, listener);
         removeUnreachable();
         ApplyResult result = context.commit();
+        result.setRevoking(context.access().isRevoking());
         meta = meta(rows);
         result.setRemaining(Backlog.length(meta), Backlog.length(meta) > 0 || earliestTimer() <= now);
         return result;
@@ -139,6 +155,7 @@ public final class EntryApplier {
             case CLOSE -> end(item.getClose().getSession(), SessionEnded.Reason.CLOSED);
             case EXPIRE -> expire(item.getExpire(), term);
             case MARK -> context.result().addMark();
+            case REQUEST -> apply(item.getRequest());
             case ACKNOWLEDGE ->
                 context.replies()
                         .acknowledge(
@@ -164,8 +181,36 @@ public final class EntryApplier {
         }
         context.beginCommand(session, command.getSequence(), command.getGuardsList());
         long revision = context.nextRevision(); // a grant that the command leads to has a later one
-        context.replies().storeAdmitted(session, command.getSequence(), attempt(command), revision);
+        CommandOutcome outcome = attempt(new Caller(row.getUser(), session.value()), command);
+        context.replies().storeAdmitted(session, command.getSequence(), outcome, revision);
         context.endCommand();
+    }
+
+    private void apply(UserRequest request) {
+        long revision = context.nextRevision();
+        ApplyContext.Savepoint savepoint = context.savepoint();
+        CommandOutcome outcome;
+        try {
+            outcome = request.hasAccess()
+                    ? context.access().change(request.getUser(), request.getAccess())
+                    : run(new Caller(request.getUser(), 0), forcedRelease(request.getForceRelease()));
+        } catch (StoreException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            context.undo(savepoint, "request of user " + request.getUser(), e);
+            outcome = context.fault();
+        }
+        context.result().addRequest(request.getId(), Replies.toMessage(outcome, revision));
+        context.access().resume();
+    }
+
+    private static Command forcedRelease(Guard grant) {
+        return Command.newBuilder()
+                .addGuards(grant)
+                .setLock(LockCommand.newBuilder()
+                        .setObject(grant.getLock())
+                        .setForceRelease(LockForceRelease.getDefaultInstance()))
+                .build();
     }
 
     private static Outcome sessionEnded(SessionId session) {
@@ -176,11 +221,24 @@ public final class EntryApplier {
         return Outcome.newBuilder().setRefused(ended).build();
     }
 
-    private CommandOutcome attempt(Command command) {
-        ApplyContext.Savepoint savepoint = context.savepoint();
+    /** Checks the rights and the guards of a command, and applies it. */
+    private CommandOutcome run(Caller caller, Command command) {
         try {
+            CommandOutcome denied = context.access().begin(caller, command);
+            if (denied != null) {
+                return denied;
+            }
             CommandOutcome refusal = context.guards().refusal(command.getGuardsList());
             return refusal != null ? refusal : context.kinds().apply(context, command);
+        } finally {
+            context.access().end();
+        }
+    }
+
+    private CommandOutcome attempt(Caller caller, Command command) {
+        ApplyContext.Savepoint savepoint = context.savepoint();
+        try {
+            return run(caller, command);
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {

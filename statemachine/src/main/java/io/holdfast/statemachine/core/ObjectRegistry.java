@@ -4,6 +4,7 @@ package io.holdfast.statemachine.core;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -207,7 +208,11 @@ public final class ObjectRegistry {
         context.rows().delete(Tables.NAMES, key);
         ObjectId object = new ObjectId(bound.getObject());
         ObjectRow row = require(context.rows(), object);
-        context.references().update(object, row.toBuilder().clearName().build());
+        ObjectRow.Builder unnamed = row.toBuilder().clearName();
+        if (context.version() >= ClusterVersions.ACCESS_CONTROL) {
+            unnamed.setFormerName(name);
+        }
+        context.references().update(object, unnamed.build());
         return CommandOutcome.decided(true);
     }
 

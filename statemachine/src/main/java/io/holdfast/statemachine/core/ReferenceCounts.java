@@ -22,15 +22,26 @@ public final class ReferenceCounts {
         this.context = context;
     }
 
-    /** Returns why the value cannot be stored: it refers to an object that does not exist. Null if it can be stored. */
+    /**
+     * Returns why the current command cannot store the value: it refers to an object that does not exist, or to which
+     * the user has no right. Returns null if the value can be stored.
+     */
     public @Nullable CommandOutcome refusal(Value value) {
         for (ObjectId reference : ValueRules.references(value)) {
             Refusal refusal = refusal(reference);
+            if (refusal == null) {
+                refusal = context.access().referenceRefusal(reference);
+            }
             if (refusal != null) {
                 return new CommandOutcome.Refused(refusal);
             }
         }
         return null;
+    }
+
+    /** Returns whether a stored value refers to an object that a garbage collection deletes. */
+    public boolean isDangling(Value value) {
+        return ValueRules.references(value).stream().anyMatch(reference -> refusal(reference) != null);
     }
 
     /** Returns why no object can refer to this one; null if one can. */
@@ -49,9 +60,9 @@ public final class ReferenceCounts {
     /** Adds a reference to the object. */
     public void retain(ObjectId object) {
         ObjectRow row = ObjectRegistry.require(context.rows(), object);
-        ObjectRow retained =
-                row.toBuilder().setReferences(row.getReferences() + 1).build();
-        context.rows().update(Tables.OBJECTS, ObjectRegistry.key(object), retained);
+        ObjectRow.Builder retained = row.toBuilder().setReferences(row.getReferences() + 1);
+        context.access().stored(object, retained);
+        context.rows().update(Tables.OBJECTS, ObjectRegistry.key(object), retained.build());
         context.garbage().reach(object);
     }
 

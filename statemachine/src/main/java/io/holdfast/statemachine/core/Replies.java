@@ -236,7 +236,7 @@ public final class Replies {
         return Tables.LARGE_REPLIES.key(reply.number(0), reply.number(1));
     }
 
-    private static Outcome toMessage(CommandOutcome outcome, long revision) {
+    static Outcome toMessage(CommandOutcome outcome, long revision) {
         if (outcome instanceof Done done) {
             return Outcome.newBuilder()
                     .setDone(done.reply().setRevision(revision))

@@ -63,6 +63,7 @@ public final class Sessions {
                 .setClientName(open.getClientName())
                 .setHost(open.getHost())
                 .setTtl(open.getTtlNanos())
+                .setUser(open.getUser())
                 .build();
         context.rows().insert(Tables.SESSIONS, key(session), row);
         context.sessionOpened(session);

@@ -19,7 +19,10 @@ public record Waiter(ObjectId object, long ticket, WaiterRow row) {
     public enum End {
         TIMED_OUT,
         CANCELLED,
-        SESSION_ENDED
+        SESSION_ENDED,
+
+        /** The user has lost the right to the object. */
+        DENIED
     }
 
     /** Returns the session of the command. */

@@ -60,6 +60,12 @@ public final class WaiterQueues {
         return Sessions.isEnding(context.rows(), waiter.session());
     }
 
+    /** Returns why a wait must not be granted, because of its right or its guards; null if it may be granted. */
+    public @Nullable CommandOutcome grantRefusal(Waiter waiter) {
+        CommandOutcome denied = context.access().grantRefusal(waiter);
+        return denied != null ? denied : context.guards().refusal(waiter.row().getGuardsList());
+    }
+
     /** Returns the waiters, oldest first, for an inspection. */
     public static WaitersInspection inspect(ReadContext context, ObjectId object, WaitQueue queue) {
         WaitersInspection.Builder inspection = WaitersInspection.newBuilder().setTotal(queue.getLength());
@@ -181,6 +187,7 @@ public final class WaiterQueues {
                         waiter,
                         CommandOutcome.refused(
                                 RefusalCode.CANCELLED, "The session of the command cancelled the wait."));
+            case DENIED -> complete(waiter, AccessControl.lostRight());
             case SESSION_ENDED -> {} // no client is left to receive an outcome
         }
         return rest;

@@ -77,9 +77,8 @@ final class ListCommandQueue {
             end(first, Waiter.End.SESSION_ENDED);
             return;
         }
-        CommandOutcome refusal = list.getCondemned()
-                ? WaiterQueues.deleted()
-                : context.guards().refusal(first.row().getGuardsList());
+        CommandOutcome refusal =
+                list.getCondemned() ? WaiterQueues.deleted() : context.waiters().grantRefusal(first);
         if (refusal != null) {
             end(list, first, refusal);
         } else if (list.hasWork()) {

@@ -228,7 +228,7 @@ public final class ConditionMachine implements KindMachine {
         switch (end) {
             case TIMED_OUT -> moveToLock(context, waiter, isNotified ? How.NOTIFIED : How.TIMED_OUT);
             case CANCELLED -> moveToLock(context, waiter, isNotified ? How.NOTIFIED : How.CANCELLED);
-            case SESSION_ENDED -> {
+            case SESSION_ENDED, DENIED -> {
                 WaitQueue rest = context.waiters().end(condition.getWaiters(), waiter, end);
                 write(context, waiter.object(), without(condition, waiter, rest));
                 if (isNotified) { // the client could not react to the notification

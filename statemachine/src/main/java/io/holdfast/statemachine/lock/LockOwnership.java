@@ -117,7 +117,7 @@ final class LockOwnership {
                 return now;
             }
             now = context.waiters().isSessionEnding(first)
-                    ? skipEnding(context, object, now, first)
+                    ? skip(context, object, now, first, Waiter.End.SESSION_ENDED)
                     : grantNext(context, object, now, first);
             if (isFree(now) && !context.mayContinue()) {
                 context.serveLater(object);
@@ -128,6 +128,9 @@ final class LockOwnership {
     }
 
     private static LockRow grantNext(ApplyContext context, ObjectId object, LockRow lock, Waiter first) {
+        if (context.access().grantRefusal(first) != null) {
+            return skip(context, object, lock, first, Waiter.End.DENIED);
+        }
         CommandOutcome stale = context.guards().refusal(first.row().getGuardsList(), object);
         return stale == null
                 ? grant(context, object, lock, first)
@@ -137,12 +140,12 @@ final class LockOwnership {
     }
 
     /**
-     * Removes a waiter whose session is ending. If it was notified, the next waiter of the condition is notified
+     * Removes a waiter that must not get the lock. If it was notified, the next waiter of the condition is notified
      * instead.
      */
-    private static LockRow skipEnding(ApplyContext context, ObjectId object, LockRow lock, Waiter ending) {
+    private static LockRow skip(ApplyContext context, ObjectId object, LockRow lock, Waiter ending, Waiter.End end) {
         LockRow rest = lock.toBuilder()
-                .setWaiters(context.waiters().end(lock.getWaiters(), ending, Waiter.End.SESSION_ENDED))
+                .setWaiters(context.waiters().end(lock.getWaiters(), ending, end))
                 .build();
         if (ending.row().getCondition().getHow() != ConditionWoken.How.NOTIFIED) {
             return rest;

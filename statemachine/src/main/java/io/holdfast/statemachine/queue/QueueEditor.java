@@ -300,13 +300,13 @@ final class QueueEditor {
      * or if the value refers to an object that the garbage collector is about to remove.
      */
     private void moveToDeadLetter(Value value) {
-        if (row.getDeadLetter() == 0 || context.references().refusal(value) != null) {
+        if (row.getDeadLetter() == 0 || context.references().isDangling(value)) {
             return;
         }
         ObjectId id = new ObjectId(row.getDeadLetter());
         QueueEditor deadLetter = new QueueEditor(context, id, context.rows().require(Tables.QUEUES, key(id)), released);
         if (deadLetter.row.getState() != State.CLOSED) {
-            deadLetter.retain(value);
+            context.access().storeIn(id, () -> deadLetter.retain(value));
             deadLetter.append(List.of(value));
             deadLetter.waits.serve();
             deadLetter.write();

@@ -126,7 +126,7 @@ final class QueueWaiters {
             queue.row.setGetters(queue.context.waiters().end(queue.row.getGetters(), getter, Waiter.End.SESSION_ENDED));
             return true;
         }
-        CommandOutcome stale = queue.context.guards().refusal(getter.row().getGuardsList());
+        CommandOutcome stale = queue.context.waiters().grantRefusal(getter);
         if (stale != null) {
             grant(getter, stale);
             return true;
@@ -150,7 +150,7 @@ final class QueueWaiters {
                 || !queue.hasRoomFor(put(putter).getValuesCount())) {
             return false;
         }
-        CommandOutcome stale = queue.context.guards().refusal(putter.row().getGuardsList());
+        CommandOutcome stale = queue.context.waiters().grantRefusal(putter);
         if (stale != null) {
             put(putter).getValuesList().forEach(queue::releaseLater);
             grant(putter, stale);

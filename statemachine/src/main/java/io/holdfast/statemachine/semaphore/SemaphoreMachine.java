@@ -180,7 +180,7 @@ public final class SemaphoreMachine implements KindMachine {
     }
 
     private static SemaphoreRow serve(ApplyContext context, ObjectId object, SemaphoreRow semaphore, Waiter first) {
-        CommandOutcome stale = context.guards().refusal(first.row().getGuardsList());
+        CommandOutcome stale = context.waiters().grantRefusal(first);
         if (stale == null && !context.waiters().isSessionEnding(first)) {
             return grant(context, object, semaphore, first);
         }

@@ -3,6 +3,8 @@ package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.statemachine.rows.ArrayChunkRow;
 import io.holdfast.statemachine.rows.ArrayRow;
@@ -34,6 +36,7 @@ import io.holdfast.statemachine.rows.ParkedRow;
 import io.holdfast.statemachine.rows.QueueConsumerRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.statemachine.rows.RevocationRow;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
 import io.holdfast.statemachine.rows.SemaphoreRow;
 import io.holdfast.statemachine.rows.ServedRow;
@@ -156,6 +159,14 @@ public final class Tables {
     /** Latches: {@code object -> LatchRow}. */
     public static final Table<LatchRow> LATCHES = table(43, "LATCHES", LatchRow.parser());
 
+    /** Users, roles and tokens: {@code [] -> AccessRules}. */
+    public static final Table<AccessRules> ACCESS =
+            table(44, "ACCESS", AccessRules.parser(), ClusterVersions.ACCESS_CONTROL);
+
+    /** Running search for waits that have lost their right: {@code [] -> RevocationRow}. */
+    public static final Table<RevocationRow> REVOCATION =
+            table(45, "REVOCATION", RevocationRow.parser(), ClusterVersions.ACCESS_CONTROL);
+
     private Tables() {}
 
     /** Returns all tables, in the order of their numbers. */
@@ -164,7 +175,11 @@ public final class Tables {
     }
 
     private static <R extends MessageLite> Table<R> table(int prefix, String name, Parser<R> parser) {
-        Table<R> table = new Table<>(prefix, name, parser);
+        return table(prefix, name, parser, ClusterVersions.FIRST);
+    }
+
+    private static <R extends MessageLite> Table<R> table(int prefix, String name, Parser<R> parser, int since) {
+        Table<R> table = new Table<>(prefix, name, parser, since);
         ALL.add(table);
         return table;
     }

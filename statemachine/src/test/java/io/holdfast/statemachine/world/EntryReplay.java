@@ -122,7 +122,7 @@ final class EntryReplay {
                 commands.acknowledge(
                         item.getAcknowledge().getSession(),
                         item.getAcknowledge().getSequencesList());
-            case MARK, ITEM_NOT_SET -> {}
+            case MARK, REQUEST, ITEM_NOT_SET -> {}
         }
     }
 

@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
@@ -223,7 +224,7 @@ public final class World {
         ObjectModel model = world.object(object);
         if (model != null) {
             Query query = model.question(random).build();
-            asked.add(new Asked(count, object, query, kernel.answer(context, query)));
+            asked.add(new Asked(count, object, query, kernel.answer(context, query, Caller.NODE)));
         }
     }
 
@@ -258,7 +259,7 @@ public final class World {
         if (random.oneIn(60) && !world.objects.isEmpty()) {
             ObjectModel object = world.object(world.liveObject(random));
             Query query = object.question(random).build();
-            object.checkAnswer(query, kernel.answerStale(query).answer(), world);
+            object.checkAnswer(query, kernel.answerStale(query, Caller.NODE).answer(), world);
         }
         if (random.oneIn(200)) {
             finish(random.oneIn(2) ? 1 : random.between(1, 400));

@@ -2,9 +2,9 @@
 package io.holdfast.chaos.heap.load;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.DictGet;
@@ -31,7 +31,7 @@ public final class SilentStream implements ClientResponseObserver<ClientFrame, S
     private @Nullable ClientCallStreamObserver<ClientFrame> out;
 
     public SilentStream(String address) {
-        channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
+        channel = ClusterClients.channel(address).build();
         SessionsGrpc.newStub(channel).connect(this);
         send(ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).setClientName("slow"))

@@ -9,7 +9,6 @@ import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.transport.Channels;
-import io.holdfast.client.internal.transport.ConnectFailure;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.object.StaleAnswer;
 import io.holdfast.protocol.v1.AdminGrpc;
@@ -44,9 +43,9 @@ public final class StaleReads implements AutoCloseable {
     /** A node with an open channel. */
     private record Node(ManagedChannel channel, ConnectProgress progress) {
         /** Returns the reason why a call to the node has failed. */
-        String failure(Status status) {
+        String failure(Channels channels, Status status) {
             boolean isOpen = channel.getState(false) == ConnectivityState.READY;
-            return ConnectFailure.text(status, isOpen ? ConnectProgress.Step.OPEN : progress.step());
+            return channels.failure(status, isOpen ? ConnectProgress.Step.OPEN : progress.step());
         }
     }
 
@@ -89,8 +88,8 @@ public final class StaleReads implements AutoCloseable {
                 }
                 seen.add(address + ": " + why);
             } catch (StatusRuntimeException e) {
-                seen.add(address + ": " + node.failure(e.getStatus()) + " (" + Timeouts.words(System.nanoTime() - begun)
-                        + ")");
+                seen.add(address + ": " + node.failure(channels, e.getStatus()) + " ("
+                        + Timeouts.words(System.nanoTime() - begun) + ")");
                 forget(address);
             }
         }

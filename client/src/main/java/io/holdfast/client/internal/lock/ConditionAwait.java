@@ -3,6 +3,7 @@ package io.holdfast.client.internal.lock;
 
 import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.LeaseLostException;
+import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.WaitCommand;
@@ -112,7 +113,8 @@ final class ConditionAwait {
     RuntimeException failed(RuntimeException e) {
         LockHold held = holding;
         if (held != null) {
-            if (e instanceof SessionLostException || e instanceof ClientClosedException) {
+            boolean isRevoked = e instanceof PermissionDeniedException denied && denied.hasWaited();
+            if (isRevoked || e instanceof SessionLostException || e instanceof ClientClosedException) {
                 held.lose();
                 lock.heldLocks().add(held);
             } else {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
+import io.holdfast.client.errors.AuthenticationException;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.OtherClusterException;
 import io.holdfast.client.internal.concurrent.Timeouts;
@@ -15,6 +16,9 @@ public final class HomeCluster {
     private volatile String id = "";
     private volatile String successor = "";
 
+    /** Reason why the leader has refused the credentials since the last session; empty if it has not. */
+    private volatile String unauthenticated = "";
+
     /** Returns the id of the cluster, or an empty string if no session was opened yet or the cluster has no id. */
     public String id() {
         return id;
@@ -26,6 +30,17 @@ public final class HomeCluster {
             id = cluster;
         }
         successor = "";
+        unauthenticated = "";
+    }
+
+    /** Records that the leader has refused the credentials, and returns the exception for calls. */
+    AuthenticationException refusedCredentials(String detail) {
+        unauthenticated = detail;
+        return authenticationFailure(detail);
+    }
+
+    private static AuthenticationException authenticationFailure(String detail) {
+        return new AuthenticationException("The cluster refused the credentials: " + detail + " Nothing was sent.");
     }
 
     /**
@@ -67,6 +82,10 @@ public final class HomeCluster {
     LongFunction<RuntimeException> unavailable(ConnectAttempts attempts) {
         String seen = attempts.text();
         String other = isReplaced() ? successor : onlyOther(attempts.clusters());
+        String refused = unauthenticated;
+        if (other.isEmpty() && !refused.isEmpty()) {
+            return waited -> authenticationFailure(refused);
+        }
         return waited -> other.isEmpty()
                 ? new ClusterUnavailableException("No session could be opened within " + Timeouts.words(waited)
                         + ". Nothing was sent. At each address: " + seen + ". Check that the addresses are the "

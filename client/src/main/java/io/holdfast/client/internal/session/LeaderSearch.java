@@ -4,7 +4,6 @@ package io.holdfast.client.internal.session;
 import io.grpc.Status;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.transport.Channels;
-import io.holdfast.client.internal.transport.ConnectFailure;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.NotLeader;
@@ -220,7 +219,7 @@ final class LeaderSearch {
         LOG.debug("{} broke", from);
         if (!welcomed) {
             attempts.end(
-                    from.address(), ConnectFailure.text(status, from.progress().step()));
+                    from.address(), channels.failure(status, from.progress().step()));
         }
         if (lived) {
             backoff.reset();

@@ -5,6 +5,7 @@ import io.holdfast.client.errors.DeadlockException;
 import io.holdfast.client.errors.NoSuchObjectException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.ObjectMismatchException;
+import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.errors.QueueShutDownException;
 import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.ServerFaultException;
@@ -43,6 +44,7 @@ final class Refusals {
             case SHUT_DOWN -> new QueueShutDownException(detail);
             case CANCELLED -> new CancellationException(detail);
             case RESOURCE_EXHAUSTED -> new ResourceExhaustedException(detail, refusal.getBound());
+            case PERMISSION_DENIED -> new PermissionDeniedException(detail, refusal.getWaited());
             case CURSOR_LOST -> new CursorLostException();
             case SESSION_ENDED -> new SessionLostException(detail);
             case INTERNAL, REFUSAL_CODE_UNSPECIFIED, UNRECOGNIZED ->

@@ -222,6 +222,9 @@ public final class SessionKeeper implements AutoCloseable {
         if (search.refused(from, refused.getDetail())) {
             LOG.warn("stream refused address={} reason={}", from.address(), refused.getDetail());
         }
+        if (refused.getUnauthenticated()) {
+            firstOpened.completeExceptionally(cluster.refusedCredentials(refused.getDetail()));
+        }
         boolean resuming = session.key() != null;
         if (!refused.getRetry() && search.welcomed() == null && resuming) {
             lose("the cluster refused to resume it: " + refused.getDetail());

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.transport;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 
 /** Creates gRPC channels to nodes. Tests replace it. */
 public interface Channels extends AutoCloseable {
@@ -25,6 +26,11 @@ public interface Channels extends AutoCloseable {
      */
     default void afterSending(Runnable task) {
         task.run();
+    }
+
+    /** Returns why a connection or call has failed, as the end of a sentence that begins with the address. */
+    default String failure(Status status, ConnectProgress.Step step) {
+        return ConnectFailure.text(status, step);
     }
 
     /** Releases shared resources. All channels must be shut down before. */

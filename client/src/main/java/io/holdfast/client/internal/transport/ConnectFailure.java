@@ -33,6 +33,7 @@ public final class ConnectFailure {
         return switch (status.getCode()) {
             case UNIMPLEMENTED -> "not a Holdfast client port: a gRPC server answers that does not have this service";
             case DEADLINE_EXCEEDED -> step.unanswered();
+            case UNAUTHENTICATED, RESOURCE_EXHAUSTED -> "the node refused the call: " + status.getDescription();
             default ->
                 step == ConnectProgress.Step.OPEN
                         ? "the connection has ended (" + detail(status) + ")"
@@ -45,7 +46,7 @@ public final class ConnectFailure {
             return "no connection (" + detail(status) + ")";
         }
         return "not a Holdfast client port: the TCP connection was accepted, but HTTP/2 was not (" + detail(status)
-                + ")";
+                + "); or only one of the two ends uses TLS";
     }
 
     /** Returns the status on one line, without a stack trace. */

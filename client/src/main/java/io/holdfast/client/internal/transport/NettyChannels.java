@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.transport;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
@@ -22,7 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates plaintext channels that share one event loop of the client. So no other code of the process, including other
+ * Creates channels that share one event loop of the client. So no other code of the process, including other
  * gRPC calls, can delay the keep-alives. The connections do not use the JVM's proxy settings.
  */
 public final class NettyChannels implements Channels {
@@ -49,17 +50,19 @@ public final class NettyChannels implements Channels {
     private final ChannelFactory<? extends Channel> sockets;
     private final HostNames names;
     private final Observers observers;
+    private final ChannelSecurity security;
 
     /**
      * Creates the event loop.
      *
      * @param name the name of its thread
      */
-    public NettyChannels(String name, Observers observers) {
-        this(name, observers, InetAddress::getAllByName);
+    public NettyChannels(String name, Observers observers, ChannelSecurity security) {
+        this(name, observers, security, InetAddress::getAllByName);
     }
 
-    NettyChannels(String name, Observers observers, HostNames.Resolver resolver) {
+    NettyChannels(String name, Observers observers, ChannelSecurity security, HostNames.Resolver resolver) {
+        this.security = security;
         this.observers = observers;
         boolean epoll = Epoll.isAvailable();
         // Not an event loop group, because the shutdown of a group starts a global thread, which ends a second later.
@@ -73,7 +76,9 @@ public final class NettyChannels implements Channels {
     public ManagedChannel open(String address, ConnectProgress progress) {
         NodeAddress node = NodeAddress.parse(address);
         // Unresolved, so that ConnectHandler resolves the name instead of gRPC.
-        return NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(node.host(), node.port()))
+        return security.configure(
+                        NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(node.host(), node.port())),
+                        node)
                 .eventLoopGroup(loop)
                 .channelFactory(() -> connection(node, progress))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
@@ -81,7 +86,6 @@ public final class NettyChannels implements Channels {
                 .withOption(ChannelOption.ALLOCATOR, BUFFERS)
                 .keepAliveTime(PROBE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(2 * PROBE_SECONDS, TimeUnit.SECONDS)
-                .usePlaintext()
                 .directExecutor()
                 .disableRetry()
                 .intercept(observers)
@@ -100,6 +104,11 @@ public final class NettyChannels implements Channels {
         } catch (RejectedExecutionException e) { // the client is closed
             task.run();
         }
+    }
+
+    @Override
+    public String failure(Status status, ConnectProgress.Step step) {
+        return security.failure(status, step);
     }
 
     private Channel connection(NodeAddress node, ConnectProgress progress) {

@@ -14,6 +14,7 @@ import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.session.SessionStateNotifier;
+import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.NettyChannels;
@@ -43,7 +44,7 @@ class SendingFaultsTest {
 
     /** A network in which sending sometimes fails. */
     private final class Faulty implements Channels {
-        private final Channels channels = new NettyChannels("test", Observers.NONE);
+        private final Channels channels = new NettyChannels("test", Observers.NONE, ChannelSecurity.NONE);
 
         @Override
         public ManagedChannel open(String address, ConnectProgress progress) {

@@ -105,7 +105,7 @@ class ConnectErrorsTest {
                 System::nanoTime,
                 Observers.NONE);
         try (Callbacks callbacks = new Callbacks("test", null, null);
-                NettyChannels channels = new NettyChannels("test", Observers.NONE, host -> {
+                NettyChannels channels = new NettyChannels("test", Observers.NONE, ChannelSecurity.NONE, host -> {
                     if (host.equals("silent")) {
                         try {
                             never.await();

@@ -4,8 +4,12 @@ package io.holdfast.server.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.access.Login;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.fixture.FreePorts;
+import io.holdfast.server.http.HttpPort;
+import io.holdfast.server.http.WebResponse;
+import io.holdfast.server.metrics.LimitMetrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -17,11 +21,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class HealthServerTest {
+class HealthPagesTest {
     /** Timeout of the test. It is shorter than that of the server for incomplete requests. */
     private static final Duration PATIENCE = Duration.ofSeconds(8);
 
@@ -29,11 +35,20 @@ class HealthServerTest {
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile String notReady = "";
-    private HealthServer server;
+    private HttpPort server;
 
     @BeforeEach
     void open() throws IOException {
-        server = new HealthServer(address, () -> notReady, metrics::scrape);
+        server = port();
+    }
+
+    private HttpPort port() throws IOException {
+        HealthPages pages = new HealthPages(
+                () -> notReady,
+                metrics::scrape,
+                credentials -> CompletableFuture.completedFuture(Login.anonymous("")),
+                request -> CompletableFuture.completedFuture(WebResponse.text(404, "other")));
+        return new HttpPort(address, Optional.empty(), new LimitMetrics(metrics), pages);
     }
 
     @AfterEach
@@ -108,7 +123,6 @@ class HealthServerTest {
 
     @Test
     void portInUse_isReported() {
-        assertThatThrownBy(() -> new HealthServer(address, () -> "", metrics::scrape))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(this::port).isInstanceOf(IOException.class);
     }
 }

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.client.internal.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.holdfast.tls.TlsContext;
+import io.holdfast.tls.TlsSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** TLS and credentials of the channels of a client. Thread-safe. */
+public final class ChannelSecurity {
+    /** Plain channels without credentials. */
+    public static final ChannelSecurity NONE = new ChannelSecurity(null, null, false);
+
+    private static final Metadata.Key<String> HEADER =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]{1,1024}");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1");
+
+    private final @Nullable TlsContext tls;
+    private final @Nullable Supplier<String> authorization;
+    private final boolean isInsecure;
+
+    /**
+     * Reads the certificates.
+     *
+     * @param authorization returns the header for each new channel; null without credentials
+     * @param isInsecure whether credentials may be sent to other machines without TLS
+     * @throws IllegalArgumentException if a file is not usable
+     */
+    public ChannelSecurity(@Nullable TlsSettings tls, @Nullable Supplier<String> authorization, boolean isInsecure) {
+        this.tls = tls == null ? null : new TlsContext(tls);
+        this.authorization = authorization;
+        this.isInsecure = isInsecure;
+    }
+
+    /** Returns the header for a password. */
+    public static String basic(String user, String password) {
+        if (user.isEmpty() || user.contains(":")) {
+            throw new IllegalArgumentException("The name of a user must not be empty, or contain ':'.");
+        }
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
+    }
+
+    /** Returns the header for a token. */
+    public static String bearer(String token) {
+        if (!TOKEN.matcher(token).matches()) {
+            throw new IllegalArgumentException(
+                    "The token is empty or malformed. Use the output of 'holdfast token add'.");
+        }
+        return "Bearer " + token;
+    }
+
+    /**
+     * Returns the source of the header for the token in a file. While the file is being replaced, it returns the last
+     * one.
+     *
+     * @throws IllegalArgumentException if the file has no token now
+     */
+    public static Supplier<String> tokenFile(Path file) {
+        AtomicReference<String> last = new AtomicReference<>(bearer(file));
+        return () -> last.updateAndGet(before -> {
+            try {
+                return bearer(file);
+            } catch (IllegalArgumentException e) {
+                return before;
+            }
+        });
+    }
+
+    private static String bearer(Path file) {
+        try {
+            return bearer(Files.readString(file).strip());
+        } catch (IOException e) {
+            throw new IllegalArgumentException("The token in " + file + " cannot be read: " + e, e);
+        }
+    }
+
+    /**
+     * Returns the header for a node; null without credentials.
+     *
+     * @throws IllegalArgumentException if the credentials must not be sent to the node
+     */
+    public @Nullable String authorizationFor(NodeAddress node) {
+        if (authorization == null) {
+            return null;
+        }
+        if (tls == null && !isInsecure && !LOOPBACK.matcher(node.host()).matches()) {
+            throw new IllegalArgumentException("The credentials would reach " + node.host()
+                    + " without encryption. Configure TLS, or allow that with insecure(true).");
+        }
+        return authorization.get();
+    }
+
+    /** Configures a new channel. It reads the files that have changed. */
+    NettyChannelBuilder configure(NettyChannelBuilder channel, NodeAddress node) {
+        String header = authorizationFor(node);
+        if (header != null) {
+            Metadata headers = new Metadata();
+            headers.put(HEADER, header);
+            channel.intercept(MetadataUtils.newAttachHeadersInterceptor(headers));
+        }
+        if (tls == null) {
+            return channel.usePlaintext();
+        }
+        tls.refresh();
+        return channel.sslContext(tls.forChannel());
+    }
+
+    /** Returns why a connection or call has failed, as the end of a sentence that begins with the address. */
+    String failure(Status status, ConnectProgress.Step step) {
+        Optional<String> handshake = tls == null ? Optional.empty() : tls.explain(status.getCause(), "");
+        return handshake.map(reason -> "TLS failed: " + reason).orElseGet(() -> ConnectFailure.text(status, step));
+    }
+}

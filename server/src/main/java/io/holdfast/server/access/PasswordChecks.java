@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.holdfast.protocol.v1.User;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Checks passwords on one thread, so that guessing uses at most one processor. It remembers the results, because each
+ * connection of a client sends the password again. Safe for any thread.
+ *
+ * <p>After {@value #FAILURES} wrong passwords for one user from one address, it checks only one a second. Other
+ * addresses and other users are not affected, so an attacker cannot lock them out.
+ */
+final class PasswordChecks implements AutoCloseable {
+    static final int FAILURES = 10;
+    private static final int QUEUED = 64;
+    private static final int REMEMBERED = 10_000;
+
+    private final LongSupplier nanoTime;
+    private final ThreadPoolExecutor thread;
+
+    /** Keyed hash for the cache, which must not contain passwords. */
+    private final HashFunction fingerprint;
+
+    private final Cache<HashCode, CompletableFuture<Boolean>> results =
+            CacheBuilder.newBuilder().maximumSize(REMEMBERED).build();
+    private final Cache<String, TokenBucket> failures = CacheBuilder.newBuilder()
+            .maximumSize(REMEMBERED)
+            .expireAfterAccess(Duration.ofMinutes(1))
+            .build();
+
+    PasswordChecks(String node, LongSupplier nanoTime) {
+        byte[] key = new byte[32];
+        new SecureRandom().nextBytes(key);
+        this.nanoTime = nanoTime;
+        this.fingerprint = Hashing.hmacSha256(key);
+        this.thread = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(QUEUED),
+                new ThreadFactoryBuilder()
+                        .setNameFormat("passwords-" + node)
+                        .setDaemon(true)
+                        .build());
+    }
+
+    /**
+     * Returns whether the user has that password.
+     *
+     * @throws LoginException if the password is not checked now
+     */
+    synchronized CompletableFuture<Boolean> matches(User user, String password, String address) {
+        TokenBucket allowed = failures.asMap()
+                .computeIfAbsent(
+                        user.getName() + " " + address, key -> new TokenBucket(1, FAILURES, nanoTime.getAsLong()));
+        // Even a remembered password is refused. Otherwise the answer would still tell right from wrong ones.
+        if (!allowed.hasToken(nanoTime.getAsLong())) {
+            throw new LoginException("Too many wrong passwords came from this address. Try again later.", true);
+        }
+        HashCode key = fingerprint.hashString(user.getPasswordHash() + password, UTF_8);
+        CompletableFuture<Boolean> known = results.getIfPresent(key);
+        if (known != null) {
+            return known;
+        }
+        CompletableFuture<Boolean> result = run(() -> Passwords.matches(password, user.getPasswordHash()));
+        results.put(key, result);
+        allowed.take(nanoTime.getAsLong()); // before the result, so that parallel guesses count too
+        return result;
+    }
+
+    /**
+     * Runs a slow task on the thread.
+     *
+     * @throws LoginException if too many tasks wait
+     */
+    <T> CompletableFuture<T> run(Supplier<T> task) {
+        try {
+            return CompletableFuture.supplyAsync(task, thread);
+        } catch (RejectedExecutionException e) {
+            throw new LoginException(
+                    "The node checks too many passwords (limit " + QUEUED + "). Try again later.", true);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.audit;
+
+import com.google.common.util.concurrent.MoreExecutors;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.SecurityConfig;
+import io.holdfast.server.config.TlsConfig;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes audit events on a thread of its own. Any user can cause refusals and accepted commands. They have their own
+ * files and a smaller share of the queue, so that a flood of them displaces no administrative action.
+ *
+ * <p>Safe for any thread.
+ */
+public final class AuditLog implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
+    private static final int QUEUED = 4_096;
+    private static final int QUEUED_BY_USERS = 3_072;
+
+    private final AuditFile actions;
+    private final AuditFile refusals;
+    private final AuditFile objects;
+    private final ThreadPoolExecutor writer;
+    private final Counter refused;
+    private final Counter lost;
+
+    /** True while the files cannot be written, so that the failure is logged once. Only the thread uses it. */
+    private boolean failing;
+
+    /** Creates the log. The first event creates its thread and its file. */
+    public AuditLog(NodeConfig config, MeterRegistry metrics) {
+        SecurityConfig.Audit settings = config.security().audit();
+        String node = config.self().name();
+        Path folder = settings.folder()
+                .map(pattern -> TlsConfig.of(pattern, node))
+                .orElse(config.self().data().resolve("audit"));
+        this.actions = new AuditFile(folder, "actions", settings);
+        this.refusals = new AuditFile(folder, "refusals", settings);
+        this.objects = new AuditFile(folder, "objects", settings);
+        this.refused = Counter.builder("holdfast.access.refused")
+                .description("Requests and connections that were refused for their credentials or rights")
+                .register(metrics);
+        this.lost = Counter.builder("holdfast.audit.lost")
+                .description("Audit events that were not written")
+                .register(metrics);
+        this.writer = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(QUEUED),
+                new ThreadFactoryBuilder()
+                        .setNameFormat("audit-" + node)
+                        .setDaemon(true)
+                        .build(),
+                (task, pool) -> lost.increment());
+    }
+
+    /** Records an event with the current time. Never blocks: it counts the event as lost if the queue is full. */
+    public void record(String user, String address, String action, AuditEvent.Outcome outcome, String detail) {
+        AuditFile file = switch (outcome) {
+            case DONE, FAILED -> actions;
+            case ACCEPTED -> objects;
+            case REFUSED -> refusals;
+        };
+        if (outcome == AuditEvent.Outcome.REFUSED) {
+            refused.increment();
+        }
+        if (file != actions && writer.getQueue().size() >= QUEUED_BY_USERS) {
+            lost.increment();
+            return;
+        }
+        AuditEvent event = new AuditEvent(Instant.now(), user, address, action, outcome, detail);
+        writer.execute(() -> write(file, event));
+    }
+
+    /** Returns the number of refusals since the start of the node. */
+    public long refusals() {
+        return (long) refused.count();
+    }
+
+    private void write(AuditFile file, AuditEvent event) {
+        try {
+            file.append(event.toJson());
+            failing = false;
+        } catch (IOException e) {
+            lost.increment();
+            if (!failing) {
+                LOG.error("audit log not written cause={}", e.toString());
+            }
+            failing = true;
+        }
+    }
+
+    /** Writes the remaining events for up to a second, and closes the files. */
+    @Override
+    public void close() {
+        if (MoreExecutors.shutdownAndAwaitTermination(writer, Duration.ofSeconds(2))) {
+            actions.close();
+            refusals.close();
+            objects.close();
+        }
+    }
+}

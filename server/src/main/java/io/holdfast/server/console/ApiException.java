@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.console;
+
+import io.holdfast.protocol.v1.Refusal;
+
+/** Thrown if the API does not answer a request. The message is for the caller. */
+final class ApiException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** Status of the response. */
+    final int status;
+
+    ApiException(int status, String message) {
+        super(message, null, false, false);
+        this.status = status;
+    }
+
+    static ApiException of(Refusal refusal) {
+        int status = switch (refusal.getCode()) {
+            case PERMISSION_DENIED -> 403;
+            case NO_SUCH_OBJECT, OBJECT_DELETED -> 404;
+            default -> 409;
+        };
+        return new ApiException(status, refusal.getDetail());
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Result;
+import io.holdfast.protocol.v1.Right;
+import io.holdfast.server.access.Login;
+import io.holdfast.server.audit.AuditEvent;
+import io.holdfast.statemachine.access.CommandCheck;
+import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.access.Requirement;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the rights for a command before it enters the log, so that the log gets only its refusal. It decides by names
+ * alone. The state machine checks each command again, and decides about anonymous objects. Safe for any thread.
+ */
+final class Permissions {
+    /** Maximum characters of all cached names, with an allowance for each entry. */
+    private static final int CACHED_CHARACTERS = 4 << 20;
+
+    private final Leadership leadership;
+    private final GatewaySecurity security;
+
+    /** Names by the ids of objects. The name that decides the rights to an object never changes. */
+    private final Cache<Long, String> names = CacheBuilder.newBuilder()
+            .maximumWeight(CACHED_CHARACTERS)
+            .<Long, String>weigher((id, name) -> 64 + name.length())
+            .build();
+
+    Permissions(Leadership leadership, GatewaySecurity security) {
+        this.leadership = leadership;
+        this.security = security;
+    }
+
+    /** Returns why the user of the stream may not send the command; null if it may, or if that is not known yet. */
+    @Nullable
+    Refusal refusal(StreamIdentity identity, Command command) {
+        LeaderTerm term = leadership.current();
+        Policy policy = term == null ? Policy.OPEN : term.kernel().policy();
+        if (!policy.isEnabled()) {
+            return null;
+        }
+        long user = identity.caller().user();
+        Requirement needed = Requirement.of(command);
+        Refusal refusal =
+                needed.object() == 0 ? CommandCheck.nameRefusal(policy, user, command) : refusal(policy, user, needed);
+        if (refusal == null && command.hasDelete()) {
+            accepted(identity.login(), "Delete", command.getDelete().getName());
+        } else if (refusal == null && needed.right() == Right.RIGHT_MANAGE) {
+            accepted(identity.login(), "ForceRelease", "object " + needed.object() + " " + name(needed.object()));
+        }
+        return refusal;
+    }
+
+    private @Nullable Refusal refusal(Policy policy, long user, Requirement needed) {
+        if (needed.mayGiveBack()) {
+            return null;
+        }
+        String name = name(needed.object());
+        return name.isEmpty() || policy.allows(user, needed.right(), name)
+                ? null
+                : policy.denial(user, needed.right(), "the object " + needed.object());
+    }
+
+    /** Returns the name of an object; empty if it is anonymous or not known. The first call reads one row. */
+    private String name(long object) {
+        String name = names.getIfPresent(object);
+        if (name == null) {
+            name = security.objectNames().apply(object);
+            if (name != null) {
+                names.put(object, name);
+            }
+        }
+        return Objects.requireNonNullElse(name, "");
+    }
+
+    private void accepted(Login login, String action, String detail) {
+        security.audit().record(login.name(), login.address(), action, AuditEvent.Outcome.ACCEPTED, detail);
+    }
+
+    /** Records a result in the audit log, if it is a refusal for the lack of a right. */
+    void audit(Login login, Result result) {
+        Refusal refusal = result.hasOutcome()
+                ? result.getOutcome().getRefused()
+                : result.getAnswer().getRefused();
+        if (refusal.getCode() == RefusalCode.PERMISSION_DENIED) {
+            refused(login, result.hasOutcome() ? "Command" : "Query", refusal.getDetail());
+        }
+    }
+
+    void refused(Login login, String action, String detail) {
+        security.audit().record(login.name(), login.address(), action, AuditEvent.Outcome.REFUSED, detail);
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.node;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.holdfast.server.admin.CallGuard;
+import io.holdfast.server.admin.NodeSecurity;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.gateway.ClientConnections;
+import io.holdfast.server.metrics.LimitMetrics;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** gRPC server of a node, with the limits of its connections. */
+final class ClientPort implements AutoCloseable {
+    /**
+     * Maximum number of concurrent calls of one connection. gRPC keeps a call that has ended until the client has read
+     * its last frames, so calls of a client that reads nothing would accumulate.
+     */
+    static final int CALLS_PER_CONNECTION = 1_000;
+
+    private static final int MAX_MESSAGE_BYTES = 8 << 20;
+    private static final int MAX_HEADER_BYTES = 8 << 10;
+
+    /** Minutes without a call after which a connection is closed. gRPC channels open a new one when they need it. */
+    private static final int IDLE_MINUTES = 5;
+
+    /** Logger with which gRPC reports each malformed message with a stack trace. Any caller could flood the log so. */
+    private static final Logger CALL_FAILURES =
+            Logger.getLogger("io.grpc.internal.SerializeReentrantCallsDirectExecutor");
+
+    static {
+        CALL_FAILURES.setFilter(event -> !(event.getThrown() instanceof StatusRuntimeException failure
+                && failure.getCause() instanceof InvalidProtocolBufferException));
+    }
+
+    private final Endpoint address;
+    private final CallGuard guard;
+    private final ClientConnections connections;
+    private final ClientEventLoops eventLoops;
+    private @Nullable Server server;
+
+    ClientPort(NodeConfig config, NodeSecurity security, LimitMetrics metrics) {
+        this.address = config.self().client();
+        this.guard = security.guard();
+        this.connections = new ClientConnections(
+                config.security().quotas(),
+                metrics,
+                () -> security.policy().get().isEnabled());
+        this.eventLoops = new ClientEventLoops(
+                config.self().name(),
+                FileDescriptors.connections(config.limits().counts().connections()),
+                metrics,
+                connections,
+                security.tls().client());
+    }
+
+    void open(List<ServerServiceDefinition> services) throws IOException {
+        server = eventLoops
+                .use(NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port())))
+                .directExecutor()
+                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMetadataSize(MAX_HEADER_BYTES)
+                // A connection without a stream uses a socket too, and limits.connections does not count it.
+                .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
+                .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
+                .permitKeepAliveTime(1, TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true)
+                .intercept(guard)
+                .intercept(connections) // runs first
+                .addServices(services)
+                .build()
+                .start();
+    }
+
+    /** Accepts no more calls. */
+    void stop() {
+        if (server != null) {
+            server.shutdown();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (server != null) {
+            server.shutdownNow();
+        }
+        eventLoops.close();
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.access;
+
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.OpenObject;
+import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.rows.SemaphoreHolderRow;
+import io.holdfast.statemachine.store.Tables;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that a caller has the rights for a command. */
+public record CommandCheck(ObjectRights rights) {
+    /** Returns why the caller may not send the command; null if it may. */
+    public @Nullable Refusal refusal(Command command) {
+        Refusal byName = nameRefusal(rights.policy(), user(), command);
+        if (byName != null) {
+            return byName;
+        }
+        if (command.hasOpen()) {
+            return openRefusal(command.getOpen());
+        }
+        if (command.hasCreate()) {
+            return partnerRefusal(command.getCreate().getParameters());
+        }
+        Requirement needed = Requirement.of(command);
+        Refusal refusal = needed.object() == 0 ? null : rights.refusal(needed.right(), needed.object());
+        return refusal != null && needed.mayGiveBack() && givesBack(command, needed.object()) ? null : refusal;
+    }
+
+    /** Returns why a user may not open, create or delete, as far as the policy alone decides; null otherwise. */
+    public static @Nullable Refusal nameRefusal(Policy policy, long user, Command command) {
+        if (command.hasOpen()) {
+            String name = command.getOpen().getName();
+            boolean hasAny = Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE, Right.RIGHT_MANAGE)
+                    .anyMatch(right -> policy.allows(user, right, name));
+            return hasAny ? null : policy.denial(user, Right.RIGHT_READ, quoted(name) + ", and all other rights to it");
+        }
+        if (command.hasCreate() && !policy.allowsSomewhere(user, Right.RIGHT_CREATE)) {
+            return policy.denial(user, Right.RIGHT_CREATE, "any name, which an anonymous object needs");
+        }
+        if (command.hasDelete()
+                && !policy.allows(user, Right.RIGHT_MANAGE, command.getDelete().getName())) {
+            return policy.denial(
+                    user, Right.RIGHT_MANAGE, quoted(command.getDelete().getName()));
+        }
+        return null;
+    }
+
+    private @Nullable Refusal openRefusal(OpenObject open) {
+        if (rights.view().get(Tables.NAMES, Tables.NAMES.key(open.getName())) != null) {
+            return null;
+        }
+        return rights.policy().allows(user(), Right.RIGHT_CREATE, open.getName())
+                ? partnerRefusal(open.getParameters())
+                : rights.policy().denial(user(), Right.RIGHT_CREATE, quoted(open.getName()));
+    }
+
+    private @Nullable Refusal partnerRefusal(Parameters parameters) {
+        long partner = Requirement.partnerOf(parameters);
+        if (partner == 0) {
+            return null;
+        }
+        Refusal refusal = rights.refusal(Right.RIGHT_WRITE, partner);
+        return refusal != null ? refusal : rights.referenceRefusal(partner);
+    }
+
+    /** Returns whether the session holds something of the object, and releases no more than that. */
+    private boolean givesBack(Command command, long object) {
+        long session = rights.caller().session();
+        if (!command.hasSemaphore()) {
+            return rights.view().get(Tables.HOLDINGS, Tables.HOLDINGS.key(session, object)) != null;
+        }
+        SemaphoreHolderRow held =
+                rights.view().get(Tables.SEMAPHORE_HOLDERS, Tables.SEMAPHORE_HOLDERS.key(object, session));
+        return held != null
+                && Long.compareUnsigned(command.getSemaphore().getRelease().getPermits(), held.getPermits()) <= 0;
+    }
+
+    private long user() {
+        return rights.caller().user();
+    }
+
+    /** Returns a name for a refusal. The name is not checked yet, so it may have any length. */
+    static String quoted(String name) {
+        return name.length() > Limits.NAME_BYTES ? "a name of " + name.length() + " characters" : "'" + name + "'";
+    }
+}

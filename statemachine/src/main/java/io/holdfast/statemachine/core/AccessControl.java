@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.core;
+
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.AccessChange;
+import io.holdfast.protocol.v1.AccessRules;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.CommandCheck;
+import io.holdfast.statemachine.access.InvalidChangeException;
+import io.holdfast.statemachine.access.ObjectRights;
+import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.access.Requirement;
+import io.holdfast.statemachine.access.RulesEditor;
+import io.holdfast.statemachine.rows.ObjectRow;
+import io.holdfast.statemachine.rows.ParkedRow;
+import io.holdfast.statemachine.rows.RevocationRow;
+import io.holdfast.statemachine.rows.SessionRow;
+import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.View;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces the access rules while entries are applied, and applies their changes.
+ *
+ * <p>A change that takes rights away begins a <i>revocation</i>: a search for waits that have lost their right. It may
+ * take several entries. Meanwhile, each wait is checked before it receives a lock, permits or items.
+ */
+public final class AccessControl {
+    /** Waits that are read at once. */
+    private static final int CHUNK_ROWS = 64;
+
+    private final ApplyContext context;
+    private volatile Policy policy = Policy.OPEN;
+    private volatile boolean revoking;
+
+    /** Origin of the command that is being applied; null between commands. */
+    private @Nullable Caller caller;
+
+    /** Object in which that command stores references; 0 between commands. */
+    private long container;
+
+    AccessControl(ApplyContext context) {
+        this.context = context;
+    }
+
+    /** Continues from the state in the store. */
+    void load() {
+        AccessRules rules = context.rows().get(Tables.ACCESS, Tables.ACCESS.key());
+        if (rules != null) {
+            policy = new Policy(rules);
+            revoking = context.rows().get(Tables.REVOCATION, Tables.REVOCATION.key()) != null;
+        }
+    }
+
+    /** Returns the current rules. Any thread may call this. */
+    Policy policy() {
+        return policy;
+    }
+
+    /** Returns whether a revocation runs. Any thread may call this. */
+    boolean isRevoking() {
+        return revoking;
+    }
+
+    // Commands.
+
+    /** Begins a command at its revision. Returns why the caller may not send it; null if it may. */
+    @Nullable
+    CommandOutcome begin(Caller from, Command command) {
+        caller = from;
+        if (context.version() >= ClusterVersions.ACCESS_CONTROL) {
+            container = command.hasOpen() || command.hasCreate()
+                    ? context.revision()
+                    : Requirement.of(command).object();
+        }
+        Refusal refusal = policy.isEnabled() ? new CommandCheck(rights(from)).refusal(command) : null;
+        return refusal == null ? null : new CommandOutcome.Refused(refusal);
+    }
+
+    void end() {
+        caller = null;
+        container = 0;
+    }
+
+    /** Returns why the current command may not store a reference to the object; null if it may. */
+    @Nullable
+    Refusal referenceRefusal(ObjectId object) {
+        Caller from = caller;
+        return from == null || !policy.isEnabled() ? null : rights(from).referenceRefusal(object.value());
+    }
+
+    /** Records in the row of an object that the current command stores a reference to it. */
+    void stored(ObjectId object, ObjectRow.Builder row) {
+        Caller from = caller;
+        if (container != 0) {
+            ObjectRights.addContainer(
+                    row, container, () -> from != null && rights(from).allows(Right.RIGHT_MANAGE, object.value()));
+        }
+    }
+
+    /** Runs an action that stores references in another object than that of the current command. */
+    public void storeIn(ObjectId other, Runnable action) {
+        long before = container;
+        container = context.version() >= ClusterVersions.ACCESS_CONTROL ? other.value() : 0;
+        try {
+            action.run();
+        } finally {
+            container = before;
+        }
+    }
+
+    private ObjectRights rights(Caller from) {
+        return new ObjectRights(policy, context.rows(), from);
+    }
+
+    // Changes.
+
+    /** Applies a change at its revision, or refuses it. A revocation begins with {@link #resume}. */
+    CommandOutcome change(long user, AccessChange change) {
+        if (!policy.isAdmin(user)) {
+            return new CommandOutcome.Refused(policy.denial(user, Right.RIGHT_ADMIN, "the cluster"));
+        }
+        Policy next;
+        try {
+            next = new Policy(RulesEditor.apply(policy, change, context.revision()));
+        } catch (InvalidChangeException e) {
+            return CommandOutcome.refused(RefusalCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+        context.rows().upsert(Tables.ACCESS, Tables.ACCESS.key(), next.rules());
+        if (next.isEnabled() && RulesEditor.mayRevoke(change)) {
+            continueFrom(Tables.PARKED.key());
+            revoking = true;
+        }
+        policy = next; // must be last: a rollback of the rows does not restore it
+        return CommandOutcome.acknowledged();
+    }
+
+    // Waits.
+
+    /** Returns why a wait must not be granted during a revocation; null if it may be granted. */
+    public @Nullable CommandOutcome grantRefusal(Waiter waiter) {
+        return revoking && hasLostRight(waiter) ? lostRight() : null;
+    }
+
+    static CommandOutcome lostRight() {
+        return new CommandOutcome.Refused(Refusal.newBuilder()
+                .setCode(RefusalCode.PERMISSION_DENIED)
+                .setWaited(true)
+                .setDetail("The user has lost the right 'write' to the object while this command waited for it.")
+                .build());
+    }
+
+    private boolean hasLostRight(Waiter waiter) {
+        SessionRow session = Sessions.find(context.rows(), waiter.session());
+        return session != null
+                && rights(new Caller(session.getUser(), waiter.session().value()))
+                                .refusal(Right.RIGHT_WRITE, waiter.object().value())
+                        != null;
+    }
+
+    /** Continues a revocation, as long as there is work left. */
+    void resume() {
+        if (!revoking) {
+            return;
+        }
+        Key from = Key.of(context.rows()
+                .require(Tables.REVOCATION, Tables.REVOCATION.key())
+                .getFrom());
+        Key next = endWaits(from);
+        if (next == null) {
+            context.rows().delete(Tables.REVOCATION, Tables.REVOCATION.key());
+            revoking = false;
+        } else {
+            continueFrom(next);
+        }
+    }
+
+    private void continueFrom(Key parked) {
+        RevocationRow row =
+                RevocationRow.newBuilder().setFrom(parked.toByteString()).build();
+        context.rows().upsert(Tables.REVOCATION, Tables.REVOCATION.key(), row);
+    }
+
+    /** Returns the key to continue from; null if no wait is left. */
+    private @Nullable Key endWaits(Key from) {
+        Key next = from;
+        while (true) {
+            List<View.Row<ParkedRow>> rows =
+                    context.rows().scan(Tables.PARKED, next, Tables.PARKED.key().afterPrefix(), CHUNK_ROWS);
+            if (rows.isEmpty()) {
+                return null;
+            }
+            for (View.Row<ParkedRow> row : rows) {
+                context.attempt("check the right of the wait " + row.key(), () -> endIfDenied(row.key()));
+                next = row.key().next();
+                if (!context.mayContinue()) {
+                    return next;
+                }
+            }
+        }
+    }
+
+    private void endIfDenied(Key parked) {
+        Waiter waiter = context.waiters().find(new SessionId(parked.number(0)), parked.number(1));
+        if (waiter != null && hasLostRight(waiter)) { // null if the end of another wait has completed it
+            context.nextRevision();
+            context.waiters().end(waiter, Waiter.End.DENIED);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.testing;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+
+/** Headless Chromium that shows the console. Each query waits until the page satisfies it. */
+final class Browser implements AutoCloseable {
+    private static final File CHROMIUM = new File("/usr/bin/chromium");
+    private static final File DRIVER = new File("/usr/bin/chromedriver");
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final ChromeDriver driver;
+
+    Browser() {
+        ChromeOptions options = new ChromeOptions()
+                .setBinary(CHROMIUM)
+                .addArguments(
+                        "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-background-networking");
+        options.setAcceptInsecureCerts(true);
+        options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
+        driver = new ChromeDriver(
+                new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
+        show(1_200, 620, "light");
+    }
+
+    static boolean isInstalled() {
+        return CHROMIUM.canExecute() && DRIVER.canExecute();
+    }
+
+    /** Sets the size of the page, and the colour scheme. */
+    void show(int width, int height, String scheme) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    }
+
+    void load(URI console) {
+        driver.get("about:blank");
+        driver.get(console + "/");
+    }
+
+    /** Sends keys to the element that has the focus. */
+    void type(CharSequence... keys) {
+        new Actions(driver).sendKeys(keys).perform();
+    }
+
+    /** Moves to the visible link or button with that text by the Tab key, and presses Enter. */
+    void choose(String text) throws InterruptedException {
+        await("a link or button '" + text + "'", () -> {
+            type(Keys.TAB);
+            return text.equals(driver.executeScript(
+                    "return document.activeElement.matches('a, button') && document.activeElement.textContent"));
+        });
+        type(Keys.ENTER);
+    }
+
+    void fill(String id, String text) {
+        driver.findElement(By.id(id)).sendKeys(text, Keys.ENTER);
+    }
+
+    String text() {
+        return driver.findElement(By.tagName("body")).getText().replaceAll("\\s+", " ");
+    }
+
+    /** Waits until the visible text contains a match of the pattern. */
+    void awaitText(String pattern) throws InterruptedException {
+        await(pattern, () -> Pattern.compile(pattern).matcher(text()).find());
+    }
+
+    private void await(String what, BooleanSupplier holds) throws InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        while (!holds.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError("the page lacks " + what + ": " + text() + "; errors: " + errors());
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+    }
+
+    Object evaluate(String expression) {
+        return driver.executeScript("return " + expression);
+    }
+
+    /** Returns the errors of scripts and of the content security policy since the last call. */
+    List<String> errors() {
+        return driver.manage().logs().get("browser").getAll().stream()
+                .map(LogEntry::getMessage)
+                .filter(message -> !message.contains("Failed to load resource")) // each refusal of the API
+                .toList();
+    }
+
+    /** Writes {@code target/console/<name>.png}. */
+    void screenshot(String name) throws IOException {
+        Files.write(
+                Files.createDirectories(Path.of("target", "console")).resolve(name + ".png"),
+                driver.getScreenshotAs(OutputType.BYTES));
+    }
+
+    @Override
+    public void close() {
+        driver.quit();
+    }
+}
