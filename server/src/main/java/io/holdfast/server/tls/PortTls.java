@@ -21,6 +21,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +70,7 @@ public final class PortTls {
         this.context = new TlsContext(config.settings(node));
         this.clients = config.clientCertificates();
         this.audit = audit;
-        this.handshakes = new ThreadPoolExecutor( // each connection queues one task at most
+        this.handshakes = new ThreadPoolExecutor(
                 1,
                 1,
                 10,
@@ -142,7 +143,18 @@ public final class PortTls {
                     lingering.begin();
                     refused(peer, cause);
                 });
-        connection.pipeline().addFirst(lingering, new SslHandler(engine, handshakes), gate);
+        connection.pipeline().addFirst(lingering, new SslHandler(engine, handshakesOf(connection)), gate);
+    }
+
+    /**
+     * Each connection queues one task at a time. Tasks of closed connections are skipped, so they cannot accumulate.
+     */
+    private Executor handshakesOf(Channel connection) {
+        return task -> handshakes.execute(() -> {
+            if (connection.isOpen()) {
+                task.run();
+            }
+        });
     }
 
     /** Performs the handshake of an accepted socket. The caller closes that socket, not the returned one. */

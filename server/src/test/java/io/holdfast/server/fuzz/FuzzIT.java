@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.grpc.ManagedChannel;
 import io.holdfast.protocol.v1.AccessChange;
+import io.holdfast.protocol.v1.AdminGrpc;
+import io.holdfast.protocol.v1.IdentifyRequest;
+import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NewToken;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.config.TlsConfig;
@@ -64,7 +68,11 @@ class FuzzIT {
             TrialAccess.enable(node.root);
             Usage before = Usage.now();
 
-            fuzz(node);
+            try {
+                fuzz(node);
+            } finally {
+                System.err.print(errors.text());
+            }
 
             eventually(
                     "the sessions have ended",
@@ -87,6 +95,8 @@ class FuzzIT {
         String authorization = Credentials.bearer(
                 node.change(AccessChange.newBuilder().setAddToken(token)).getToken());
         byte[] clientHello = clientHello(node);
+        RaftFrames raft = new RaftFrames(identity(node), mutations);
+        sockets.requireReply(raft);
         try (ClientPortFuzzer clients = new ClientPortFuzzer(node, mutations);
                 RawStream bystander = node.stream(node.login("root"))) {
             bystander.send(RawStream.hello().setTtlMillis(300_000));
@@ -104,7 +114,7 @@ class FuzzIT {
                 count("handshakes", sockets.sendHandshakes(clientHello));
                 count("http", sockets.sendHttp(authorization) + sockets.sendHttp(authorization));
                 for (int i = 0; i < 60; i++) {
-                    count("raft", sockets.sendRaft());
+                    count("raft", sockets.sendRaft(raft));
                 }
                 bystander.keepAlive(round);
                 assertThat(bystander.next().hasKeepAlive()).isTrue();
@@ -116,7 +126,17 @@ class FuzzIT {
                                 .getInteger())
                         .isEqualTo(round);
             }
+            assertThat(clients.faults).as("internal errors").isZero();
             assertThat(clients.done).as("commands that took effect").isGreaterThan(sent.get("requests") / 20);
+        }
+    }
+
+    private static Identity identity(SecureNode node) {
+        ManagedChannel channel = node.channel(node.login("root"));
+        try {
+            return AdminGrpc.newBlockingStub(channel).identify(IdentifyRequest.getDefaultInstance());
+        } finally {
+            channel.shutdownNow();
         }
     }
 

@@ -8,19 +8,10 @@ import com.google.common.primitives.Bytes;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.fixture.SecureNode;
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.ByteBuffer;
 import java.util.List;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.protocol.RaftPeerId;
 
 /** Sends damaged bytes to ports, with one connection for each input or for a few. Each method returns their number. */
 record SocketFuzzer(SecureNode node, Mutations mutations) {
@@ -68,52 +59,25 @@ record SocketFuzzer(SecureNode node, Mutations mutations) {
         return 20;
     }
 
-    /**
-     * Sends frames of each type to a Raft port without TLS. They name another receiver: Raft trusts its peers, so a
-     * well-formed request for this node could change its log.
-     */
-    int sendRaft() throws IOException {
+    /** Sends frames of each type to a Raft port without TLS. */
+    int sendRaft(RaftFrames source) throws IOException {
         ByteArrayOutputStream frames = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(frames);
         for (int i = 0; i < 10; i++) {
-            RaftRpcRequestProto header = RaftRpcRequestProto.newBuilder()
-                    .setRequestorId(RaftPeerId.valueOf("n2~1").toByteString())
-                    .setReplyId(RaftPeerId.valueOf("n1~1").toByteString())
-                    .build();
-            long term = mutations.random().nextLong();
-            List<byte[]> bodies = List.of(
-                    AppendEntriesRequestProto.newBuilder()
-                            .setServerRequest(header)
-                            .setLeaderTerm(term)
-                            .addEntries(LogEntryProto.newBuilder().setTerm(term))
-                            .build()
-                            .toByteArray(),
-                    InstallSnapshotRequestProto.newBuilder()
-                            .setServerRequest(header)
-                            .setLeaderTerm(term)
-                            .build()
-                            .toByteArray(),
-                    RequestVoteRequestProto.newBuilder()
-                            .setServerRequest(header)
-                            .setCandidateTerm(term)
-                            .build()
-                            .toByteArray(),
-                    StartLeaderElectionRequestProto.newBuilder()
-                            .setServerRequest(header)
-                            .build()
-                            .toByteArray(),
-                    header.toByteArray());
-            byte[] body = mutations.damage(mutations.pick(bodies));
-            byte[] head = ByteBuffer.allocate(9)
-                    .putInt(0x48465231)
-                    .put((byte) mutations.random().nextInt(7))
-                    .putInt(body.length)
-                    .array();
-            out.write(i == 9 ? mutations.damage(head) : head); // the node reads no frame after a damaged head
-            out.write(body);
+            frames.write(source.next(i == 9)); // the node reads no frame after a damaged head
         }
         send(node.member.raft(), frames.toByteArray());
         return 10;
+    }
+
+    /** Requires that Ratis replies to an intact request. Otherwise the damaged ones would not reach it either. */
+    void requireReply(RaftFrames source) throws IOException {
+        try (Socket socket =
+                new Socket(node.member.raft().host(), node.member.raft().port())) {
+            socket.getOutputStream().write(source.intactVote());
+            assertThat(socket.getInputStream().readNBytes(5)[4])
+                    .as("type of the reply")
+                    .isZero();
+        }
     }
 
     /** Requires that the node closes the connection, and reports no internal error. */

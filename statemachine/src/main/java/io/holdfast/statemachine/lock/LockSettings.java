@@ -22,17 +22,19 @@ final class LockSettings {
             RLockParameters rlock = parameters.getRlock();
             return Parameters.newBuilder()
                     .setRlock(rlock.toBuilder()
-                            .setOnDeadlock(resolve(rlock.getOnDeadlock(), OnDeadlock.ON_DEADLOCK_REFUSE)))
+                            .setOnDeadlockValue(resolve(rlock.getOnDeadlockValue(), OnDeadlock.ON_DEADLOCK_REFUSE)))
                     .build();
         }
         LockParameters lock = parameters.getLock();
         return Parameters.newBuilder()
-                .setLock(lock.toBuilder().setOnDeadlock(resolve(lock.getOnDeadlock(), OnDeadlock.ON_DEADLOCK_WAIT)))
+                .setLock(lock.toBuilder()
+                        .setOnDeadlockValue(resolve(lock.getOnDeadlockValue(), OnDeadlock.ON_DEADLOCK_WAIT)))
                 .build();
     }
 
-    private static OnDeadlock resolve(OnDeadlock value, OnDeadlock defaultValue) {
-        return value == OnDeadlock.ON_DEADLOCK_DEFAULT ? defaultValue : value;
+    /** Uses numbers, because a request may have one that this release does not define. */
+    private static int resolve(int value, OnDeadlock defaultValue) {
+        return value == OnDeadlock.ON_DEADLOCK_DEFAULT_VALUE ? defaultValue.getNumber() : value;
     }
 
     /** Returns why the parameters are not valid; null if they are. */

@@ -193,6 +193,18 @@ class RLockTest {
     }
 
     @Test
+    void reopen_withAnUnknownValueOfAnEnum_isAMismatch() {
+        script.play("a open R rlock | a created");
+        Parameters unknown = Parameters.newBuilder()
+                .setRlock(RLockParameters.newBuilder().setOnDeadlockValue(9))
+                .build();
+        assertThat(script.call(script.session("a"), Script.opening("R", unknown))
+                        .getRefused()
+                        .getCode())
+                .isEqualTo(RefusalCode.OBJECT_MISMATCH);
+    }
+
+    @Test
     void open_withBadParameters_isRefused() {
         RLockParameters.Builder negative = RLockParameters.newBuilder().setLockDelayNanos(-1);
         RLockParameters.Builder unknown = RLockParameters.newBuilder().setOnDeadlockValue(9);
