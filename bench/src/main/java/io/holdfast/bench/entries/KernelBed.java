@@ -16,7 +16,9 @@ import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.RocksStore;
+import io.holdfast.statemachine.store.Store;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ final class KernelBed implements AutoCloseable {
 
     private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
 
-    private final RocksStore store;
+    private final Store store;
     private final Kernel kernel;
     private final EntryPace pace = new EntryPace(System::nanoTime);
     private final Map<Long, Long> sequences = new TreeMap<>();
@@ -72,7 +74,7 @@ final class KernelBed implements AutoCloseable {
     }
 
     KernelBed(Path folder) {
-        store = RocksStore.open(folder);
+        store = new BufferedStore(RocksStore.open(folder));
         kernel = new Kernel(store);
     }
 

@@ -23,6 +23,7 @@ import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.Store;
@@ -105,7 +106,7 @@ public class ApplyBenchmark {
     @Setup
     public void open() throws IOException {
         folder = Files.createTempDirectory("holdfast-apply-");
-        rows = store == Where.MEMORY ? new MemoryStore() : RocksStore.open(folder.resolve("store"));
+        rows = store == Where.MEMORY ? new MemoryStore() : new BufferedStore(RocksStore.open(folder.resolve("store")));
         kernel = new Kernel(rows);
         LogItem open = LogItem.newBuilder()
                 .setOpen(OpenSession.newBuilder().setClientName("bench").setTtlNanos(Long.MAX_VALUE))

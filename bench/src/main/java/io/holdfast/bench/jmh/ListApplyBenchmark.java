@@ -26,7 +26,9 @@ import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.RocksStore;
+import io.holdfast.statemachine.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,7 @@ public class ListApplyBenchmark {
     public Place place;
 
     private Path folder;
-    private RocksStore store;
+    private Store store;
     private Kernel kernel;
     private long session;
     private long sequence;
@@ -89,7 +91,7 @@ public class ListApplyBenchmark {
     @Setup
     public void open() throws IOException {
         folder = Files.createTempDirectory("holdfast-list-");
-        store = RocksStore.open(folder.resolve("store"));
+        store = new BufferedStore(RocksStore.open(folder.resolve("store")));
         kernel = new Kernel(store);
         session = apply(LogItem.newBuilder()
                         .setOpen(OpenSession.newBuilder().setClientName("bench").setTtlNanos(Long.MAX_VALUE)))

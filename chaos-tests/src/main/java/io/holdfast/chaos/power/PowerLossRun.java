@@ -63,7 +63,9 @@ public final class PowerLossRun {
 
     /** Runs it on its own cluster. */
     public Result run() {
-        ClusterPlan plan = ClusterPlan.of(3).shortLived().withSettings("snapshots: {log-bytes: 16MiB}\n");
+        // A local snapshot could cover the damaged entries, and a node would then rightly start.
+        ClusterPlan plan =
+                ClusterPlan.of(3).shortLived().withSettings("snapshots: {log-bytes: 16MiB, apply-time: 24h}\n");
         try (ProcessCluster cluster = ProcessCluster.start(power.watching(plan));
                 HoldfastClient client = HoldfastClient.connect(cluster.addresses())) {
             cluster.keepFolder(true); // shows why a run failed

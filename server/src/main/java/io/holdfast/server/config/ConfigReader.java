@@ -53,7 +53,7 @@ public final class ConfigReader {
             .toList();
     private static final List<String> RAFT =
             List.of("election-min", "election-max", "entries-in-flight", "entry-bytes");
-    private static final List<String> SNAPSHOTS = List.of("log-bytes", "log-entries", "interval");
+    private static final List<String> SNAPSHOTS = List.of("log-bytes", "log-entries", "interval", "apply-time");
     private static final List<String> DISK = List.of("low", "critical");
 
     private ConfigReader() {}
@@ -175,7 +175,8 @@ public final class ConfigReader {
         return new NodeConfig.Snapshots(
                 section.size("log-bytes", "64MiB", "1MiB", "64GiB"),
                 section.count("log-entries", 50_000, 1_000, 1_000_000_000),
-                section.duration("interval", "10m", "1s", "24h"));
+                section.duration("interval", "10m", "1s", "24h"),
+                section.duration("apply-time", "250ms", "10ms", "24h"));
     }
 
     private static NodeConfig.Disk disk(Section section) {

@@ -100,8 +100,10 @@ public record NodeConfig(
      * @param logBytes bytes that were applied since the last snapshot
      * @param logEntries entries that were applied since the last snapshot; a restart applies them again one by one
      * @param interval time since the last snapshot, if anything was applied
+     * @param applyTime time spent on applying entries after which a node writes a snapshot for its own restart, and
+     *     keeps its log
      */
-    public record Snapshots(long logBytes, long logEntries, Duration interval) {}
+    public record Snapshots(long logBytes, long logEntries, Duration interval, Duration applyTime) {}
 
     /**
      * Limits for the free space on the volume of the data folder.

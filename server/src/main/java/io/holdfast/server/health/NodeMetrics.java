@@ -96,7 +96,7 @@ public final class NodeMetrics implements AutoCloseable {
                 "Index of the last applied entry",
                 () -> raft.info().getLastAppliedIndex());
         gauge("snapshot.index", "Index of the last snapshot", raft::snapshotIndex);
-        gauge("unsnapped.bytes", "Bytes that were applied since the last snapshot", raft::bytesSinceSnapshot);
+        gauge("unsnapped.bytes", "Bytes that were applied since the last snapshot", raft.sinceSnapshot()::bytes);
         gauge("log.bytes", "Size of the Raft log on disk", raft::logBytes);
     }
 

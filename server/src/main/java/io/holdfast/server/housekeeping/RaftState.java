@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 record RaftState(RaftNode raft) implements SnapshotSchedule.Subject {
     @Override
     public long bytesSinceSnapshot() {
-        return raft.bytesSinceSnapshot();
+        return raft.sinceSnapshot().bytes();
     }
 
     @Override
@@ -29,5 +29,15 @@ record RaftState(RaftNode raft) implements SnapshotSchedule.Subject {
     @Override
     public CompletableFuture<Long> takeSnapshot() {
         return raft.takeSnapshot();
+    }
+
+    @Override
+    public long applyNanosSinceSnapshot() {
+        return raft.sinceSnapshot().applyNanos();
+    }
+
+    @Override
+    public CompletableFuture<Long> takeLocalSnapshot() {
+        return raft.takeLocalSnapshot();
     }
 }

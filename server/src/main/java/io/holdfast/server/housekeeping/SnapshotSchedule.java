@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
  * <p>Ratis purges the log before each snapshot. A follower that is catching up from an older snapshot would then lose
  * the entries that it needs next. It would have to receive another snapshot and, under a steady load, would never catch
  * up. So snapshots are postponed meanwhile, unless the log becomes too large.
+ *
+ * <p>Between these snapshots, a busy node writes local ones. They only shorten its restart, and purge no log (ADR 45).
  */
 final class SnapshotSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
@@ -23,12 +26,22 @@ final class SnapshotSchedule {
     /** Time after a failed snapshot before the next attempt. Each attempt writes to a disk that may be full. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Minimum time from a snapshot until a local one. Each syncs several files. */
+    private static final long LOCAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final NodeConfig.Snapshots config;
     private final Subject subject;
     private final AtomicBoolean running = new AtomicBoolean();
     private final LongSupplier nanos;
     private volatile boolean failed;
     private long lastAt;
+    private long attemptAt;
+
+    /**
+     * False until the first ordinary snapshot. A restart from a local one resets the counts, and must not postpone the
+     * purge for ever.
+     */
+    private boolean hasPurged;
 
     /** State and log of which the schedule takes snapshots. */
     interface Subject {
@@ -42,6 +55,11 @@ final class SnapshotSchedule {
         long logBytes();
 
         CompletableFuture<Long> takeSnapshot();
+
+        /** Returns the nanoseconds spent on applying entries since the last snapshot, including local ones. */
+        long applyNanosSinceSnapshot();
+
+        CompletableFuture<Long> takeLocalSnapshot();
     }
 
     /** @param nanos the monotonic clock */
@@ -50,24 +68,42 @@ final class SnapshotSchedule {
         this.subject = subject;
         this.nanos = nanos;
         this.lastAt = nanos.getAsLong();
+        this.attemptAt = lastAt;
     }
 
     void tick() {
+        long now = nanos.getAsLong();
+        if (running.get() || (failed && now - attemptAt < RETRY_NANOS)) {
+            return;
+        }
+        boolean byWork = now - attemptAt >= LOCAL_NANOS
+                && subject.applyNanosSinceSnapshot() >= config.applyTime().toNanos();
+        boolean postponed = subject.isLogNeeded() && subject.logBytes() < POSTPONED_LOG_BYTES;
+        if ((isDue(now) || (byWork && !hasPurged)) && !postponed) {
+            lastAt = now;
+            hasPurged = true;
+            begin(subject::takeSnapshot, now);
+        } else if (byWork) {
+            begin(subject::takeLocalSnapshot, now);
+        }
+    }
+
+    private boolean isDue(long now) {
         long bytes = subject.bytesSinceSnapshot();
         boolean bySize = bytes >= config.logBytes() || subject.entriesSinceSnapshot() >= config.logEntries();
-        boolean byTime =
-                bytes > 0 && nanos.getAsLong() - lastAt > config.interval().toNanos();
-        boolean postponed = subject.isLogNeeded() && subject.logBytes() < POSTPONED_LOG_BYTES;
-        boolean tooSoon = failed && nanos.getAsLong() - lastAt < RETRY_NANOS;
-        if ((bySize || byTime) && !postponed && !tooSoon && running.compareAndSet(false, true)) {
-            lastAt = nanos.getAsLong();
-            CompletableFuture<Long> unused = subject.takeSnapshot().whenComplete((index, failure) -> {
-                failed = failure != null;
-                running.set(false);
-                if (failure != null) {
-                    LOG.warn("snapshot failed; will retry cause={}", failure.toString());
-                }
-            });
-        }
+        boolean byTime = bytes > 0 && now - lastAt > config.interval().toNanos();
+        return bySize || byTime;
+    }
+
+    private void begin(Supplier<CompletableFuture<Long>> snapshot, long now) {
+        running.set(true);
+        attemptAt = now;
+        CompletableFuture<Long> unused = snapshot.get().whenComplete((index, failure) -> {
+            failed = failure != null;
+            running.set(false);
+            if (failure != null) {
+                LOG.warn("snapshot failed; will retry cause={}", failure.toString());
+            }
+        });
     }
 }

@@ -131,14 +131,24 @@ public final class RaftNode implements AutoCloseable {
      * and continues.
      */
     public CompletableFuture<Long> takeSnapshot() {
-        return CompletableFuture.supplyAsync(state::writeSnapshot, preparing).thenCompose(index -> {
-            if (index < 0) {
-                String why = state.snapshotFailure();
-                return CompletableFuture.failedFuture(new IOException(
-                        why.isEmpty() ? "this node has no state for a snapshot yet; try again later" : why));
-            }
-            return announceSnapshot();
-        });
+        return write(false).thenCompose(index -> announceSnapshot());
+    }
+
+    /** Takes a snapshot from which this node can restart. Ratis does not receive it, so the log stays. */
+    public CompletableFuture<Long> takeLocalSnapshot() {
+        return write(true);
+    }
+
+    private CompletableFuture<Long> write(boolean isLocal) {
+        return CompletableFuture.supplyAsync(() -> state.writeSnapshot(isLocal), preparing)
+                .thenCompose(index -> {
+                    if (index < 0) {
+                        String why = state.snapshotFailure();
+                        return CompletableFuture.failedFuture(new IOException(
+                                why.isEmpty() ? "this node has no state for a snapshot yet; try again later" : why));
+                    }
+                    return CompletableFuture.completedFuture(index);
+                });
     }
 
     /** Reports the written snapshot to Ratis, which purges the log before it. Then deletes older snapshots. */
@@ -314,11 +324,11 @@ public final class RaftNode implements AutoCloseable {
         return committed < 0 ? null : new StalenessTracker.LeaderReport(silent, committed);
     }
 
-    public long bytesSinceSnapshot() {
-        return state.bytesSinceSnapshot();
+    public SinceSnapshot sinceSnapshot() {
+        return state.sinceSnapshot();
     }
 
-    /** Returns the number of entries that a restart would apply again. */
+    /** Returns the number of entries since the last snapshot that Ratis has received. */
     public long entriesSinceSnapshot() {
         return info().getLastAppliedIndex() - snapshotIndex();
     }

@@ -8,6 +8,7 @@ import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.LogEntryParser;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.Position;
 import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.Store;
@@ -19,7 +20,6 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos;
@@ -40,6 +40,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * State machine of Ratis: passes committed entries to the kernel. Each start creates the live store again from the
@@ -62,7 +63,7 @@ final class ReplicatedState extends BaseStateMachine {
     private final StateHashService hashes;
     private final SnapshotFolder snapshots = new SnapshotFolder();
     private final FollowerTracker followers = new FollowerTracker(System::nanoTime);
-    private final AtomicLong bytesSinceSnapshot = new AtomicLong();
+    private final SinceSnapshot sinceSnapshot = new SinceSnapshot();
     /** Lock for the store: opening and closing it needs the write lock, using it needs the read lock. */
     private final ReentrantReadWriteLock storeLock = new ReentrantReadWriteLock();
 
@@ -87,7 +88,13 @@ final class ReplicatedState extends BaseStateMachine {
             LeadershipListener listener,
             ApplyMetrics metrics,
             int stateHashes) {
-        this(liveFolder, fatalErrors, listener, metrics, stateHashes, RocksStore::open);
+        this(
+                liveFolder,
+                fatalErrors,
+                listener,
+                metrics,
+                stateHashes,
+                folder -> new BufferedStore(RocksStore.open(folder)));
     }
 
     /** @param open opens the store of a folder */
@@ -114,9 +121,8 @@ final class ReplicatedState extends BaseStateMachine {
         return followers;
     }
 
-    /** Returns the bytes of the entries that were applied since the last snapshot. */
-    long bytesSinceSnapshot() {
-        return bytesSinceSnapshot.get();
+    SinceSnapshot sinceSnapshot() {
+        return sinceSnapshot;
     }
 
     @Nullable
@@ -170,7 +176,7 @@ final class ReplicatedState extends BaseStateMachine {
             Store store = open.apply(liveFolder);
             live = new Live(store, new Kernel(store));
             setLastAppliedTermIndex(snapshot == null ? TermIndex.INITIAL_VALUE : snapshot.getTermIndex());
-            bytesSinceSnapshot.set(0);
+            sinceSnapshot.clear();
         } finally {
             storeLock.writeLock().unlock();
         }
@@ -243,11 +249,11 @@ final class ReplicatedState extends BaseStateMachine {
             if (applied.marks() > 0) {
                 hashes.begin(entry.getIndex(), now.store().snapshot());
             }
-            bytesSinceSnapshot.addAndGet(data.size());
             if (batch != null) {
                 batch.listener().applied(applied);
             }
             long nanos = System.nanoTime() - began;
+            sinceSnapshot.applied(data.size(), nanos);
             metrics.applied(nanos);
             metrics.backlog(applied.backlog());
             if (nanos > SLOW_NANOS) {
@@ -298,9 +304,10 @@ final class ReplicatedState extends BaseStateMachine {
      * Writes a snapshot of the state at some time during this call. Further entries are applied meanwhile. The next
      * {@link #takeSnapshot()} reports it to Ratis. Any thread may call this method; calls run one after the other.
      *
+     * @param isLocal whether the snapshot only serves a restart, so that the caller does not report it
      * @return the last entry in the snapshot; -1 if there is no snapshot, for the reason in {@link #snapshotFailure()}
      */
-    long writeSnapshot() {
+    long writeSnapshot(boolean isLocal) {
         synchronized (snapshots) {
             storeLock.readLock().lock();
             try {
@@ -308,7 +315,7 @@ final class ReplicatedState extends BaseStateMachine {
                 if (now == null || broken || now.kernel().appliedIndex() == 0) {
                     return NO_SNAPSHOT;
                 }
-                return write(now);
+                return write(now, isLocal);
             } catch (StoreException | IOException e) {
                 // The node continues. A checkpoint only reads the store, so the state is unchanged. The log after the
                 // last snapshot is kept, so a restart finds all entries. The usual cause is a full disk, which may have
@@ -327,30 +334,31 @@ final class ReplicatedState extends BaseStateMachine {
         }
     }
 
-    private long write(Live now) throws IOException {
+    private long write(Live now, boolean isLocal) throws IOException {
         long began = System.nanoTime();
-        long bytes = bytesSinceSnapshot.get();
+        Runnable completed = sinceSnapshot.begin(isLocal);
         TermIndex at = snapshots.take(folder -> {
             now.store().checkpoint(folder);
             Position position = Position.of(now.store(), folder);
             return TermIndex.valueOf(position.term(), position.index());
         });
-        bytesSinceSnapshot.addAndGet(-bytes);
+        completed.run();
         snapshotFailure = "";
         metrics.snapshots().taken(System.nanoTime() - began);
-        LOG.info("snapshot taken entry={} millis={}", at, (System.nanoTime() - began) / 1_000_000);
+        LOG.atLevel(isLocal ? Level.DEBUG : Level.INFO)
+                .log("snapshot taken entry={} millis={}", at, (System.nanoTime() - began) / 1_000_000);
         return at.getIndex();
     }
 
     /**
      * Reports the last written snapshot to Ratis. Entries wait meanwhile, so this method writes a snapshot only if
-     * there is none: Ratis calls it itself when this node stops.
+     * there is none.
      */
     @Override
     public long takeSnapshot() {
         long began = System.nanoTime();
         if (!snapshots.announce()) {
-            writeSnapshot();
+            writeSnapshot(false);
             snapshots.announce();
         }
         snapshotPauseNanos = System.nanoTime() - began;

@@ -65,7 +65,8 @@ class ConfigReaderTest {
                         1 << 20, 4096, 16 << 20, 64 << 20, new NodeConfig.Counts(20_000, 40_000, 1_024, 64, 2)));
         assertThat(config.raft())
                 .isEqualTo(new NodeConfig.Raft(Duration.ofMillis(500), Duration.ofSeconds(1), 4, 1 << 20));
-        assertThat(config.snapshots()).isEqualTo(new NodeConfig.Snapshots(64 << 20, 50_000, Duration.ofMinutes(10)));
+        assertThat(config.snapshots())
+                .isEqualTo(new NodeConfig.Snapshots(64 << 20, 50_000, Duration.ofMinutes(10), Duration.ofMillis(250)));
         assertThat(config.disk()).isEqualTo(new NodeConfig.Disk(512L << 20, 128L << 20));
     }
 
@@ -92,7 +93,7 @@ class ConfigReaderTest {
                           stale-reads: 9
                           state-hashes: 3
                         raft: {election-min: 150ms, election-max: 300ms, entries-in-flight: 8, entry-bytes: 64KiB}
-                        snapshots: {log-bytes: 1MiB, log-entries: 2000, interval: 30s}
+                        snapshots: {log-bytes: 1MiB, log-entries: 2000, interval: 30s, apply-time: 2s}
                         disk: {low: 2MiB, critical: 1048576}
                         """), "only");
 
@@ -113,7 +114,8 @@ class ConfigReaderTest {
                 .isEqualTo(new NodeConfig.Limits(1000, 8192, 1 << 30, 32 << 20, new NodeConfig.Counts(7, 8, 16, 9, 3)));
         assertThat(config.raft())
                 .isEqualTo(new NodeConfig.Raft(Duration.ofMillis(150), Duration.ofMillis(300), 8, 64 << 10));
-        assertThat(config.snapshots()).isEqualTo(new NodeConfig.Snapshots(1 << 20, 2_000, Duration.ofSeconds(30)));
+        assertThat(config.snapshots())
+                .isEqualTo(new NodeConfig.Snapshots(1 << 20, 2_000, Duration.ofSeconds(30), Duration.ofSeconds(2)));
         assertThat(config.disk()).isEqualTo(new NodeConfig.Disk(2 << 20, 1 << 20));
     }
 

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class SnapshotScheduleTest {
-    private static final NodeConfig.Snapshots CONFIG = new NodeConfig.Snapshots(1_000, 100, Duration.ofHours(1));
+    private static final NodeConfig.Snapshots CONFIG =
+            new NodeConfig.Snapshots(1_000, 100, Duration.ofHours(1), Duration.ofSeconds(1));
 
     private final Node node = new Node();
     private long now = 7;
@@ -22,6 +23,8 @@ class SnapshotScheduleTest {
         boolean logNeeded;
         long logBytes;
         int taken;
+        int takenLocally;
+        long applyNanos;
         CompletableFuture<Long> snapshot = new CompletableFuture<>();
 
         @Override
@@ -37,6 +40,17 @@ class SnapshotScheduleTest {
         @Override
         public boolean isLogNeeded() {
             return logNeeded;
+        }
+
+        @Override
+        public long applyNanosSinceSnapshot() {
+            return applyNanos;
+        }
+
+        @Override
+        public CompletableFuture<Long> takeLocalSnapshot() {
+            takenLocally++;
+            return snapshot;
         }
 
         @Override
@@ -115,5 +129,40 @@ class SnapshotScheduleTest {
         node.logBytes = 1L << 30;
         schedule.tick();
         assertThat(node.taken).isEqualTo(1);
+    }
+
+    @Test
+    void localSnapshot_followsTheApplyTime_atMostEveryThreeSeconds() {
+        node.snapshot.complete(5L);
+        node.logNeeded = true;
+        now += TimeUnit.SECONDS.toNanos(3);
+        node.applyNanos = CONFIG.applyTime().toNanos() - 1;
+        schedule.tick();
+        assertThat(node.takenLocally).isZero();
+        node.applyNanos++;
+        schedule.tick();
+        now += TimeUnit.SECONDS.toNanos(3) - 1;
+        schedule.tick();
+        assertThat(node.takenLocally).isEqualTo(1);
+        now++;
+        schedule.tick();
+        assertThat(node.takenLocally).isEqualTo(2);
+        assertThat(node.taken).isZero();
+    }
+
+    @Test
+    void localSnapshots_followAPurge_andDoNotPostponeTheNextOne() {
+        node.snapshot.complete(5L);
+        node.bytes = 1;
+        node.applyNanos = Long.MAX_VALUE;
+        now += TimeUnit.SECONDS.toNanos(3);
+        schedule.tick();
+        assertThat(node.taken).isEqualTo(1);
+        now += CONFIG.interval().toNanos();
+        schedule.tick();
+        assertThat(node.takenLocally).isEqualTo(1);
+        now++;
+        schedule.tick();
+        assertThat(node.taken).isEqualTo(2);
     }
 }

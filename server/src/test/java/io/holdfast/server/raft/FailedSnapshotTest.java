@@ -174,13 +174,13 @@ class FailedSnapshotTest {
     void snapshot_thatTheStoreCannotWrite_haltsNothing_leavesNothing_andIsTakenLater() throws IOException {
         store.failure = new StoreException("No space left on device", new IOException());
 
-        assertThat(state.writeSnapshot()).isEqualTo(-1);
+        assertThat(state.writeSnapshot(false)).isEqualTo(-1);
         assertThat(state.takeSnapshot()).isEqualTo(-1);
 
         assertThat(fatalErrors).isEmpty();
         assertThat(kept()).isEmpty();
         assertThat(state.snapshotFailure()).isEqualTo("No space left on device");
-        assertThat(state.bytesSinceSnapshot()).isPositive();
+        assertThat(state.sinceSnapshot().bytes()).isPositive();
 
         apply(2);
         store.failure = null;
@@ -191,24 +191,39 @@ class FailedSnapshotTest {
 
     @Test
     void snapshot_isAnnouncedOnce_andLaterEntriesCountForTheNextOne() throws IOException {
-        assertThat(state.writeSnapshot()).isEqualTo(1);
-        assertThat(state.bytesSinceSnapshot()).isZero();
+        assertThat(state.writeSnapshot(false)).isEqualTo(1);
+        assertThat(state.sinceSnapshot().bytes()).isZero();
         apply(2);
 
         assertThat(state.takeSnapshot()).isEqualTo(1);
         assertThat(kept()).containsExactly("snapshot_1_1");
-        assertThat(state.bytesSinceSnapshot()).isPositive();
+        assertThat(state.sinceSnapshot().bytes()).isPositive();
 
         assertThat(state.takeSnapshot()).isEqualTo(2);
         assertThat(kept()).containsExactly("snapshot_1_1", "snapshot_1_2");
     }
 
     @Test
+    void localSnapshot_replacesThePreviousOne_andOnlyARestartUsesIt() throws IOException {
+        state.writeSnapshot(true);
+        apply(2);
+        assertThat(state.sinceSnapshot().applyNanos()).isPositive();
+        state.writeSnapshot(true);
+
+        assertThat(kept()).containsExactly("snapshot_1_2");
+        assertThat(state.getLatestSnapshot()).isNull();
+        assertThat(SnapshotFolder.latestIn(folder.resolve("group/sm")).getIndex())
+                .isEqualTo(2);
+        assertThat(state.sinceSnapshot().applyNanos()).isZero();
+        assertThat(state.sinceSnapshot().bytes()).isPositive();
+    }
+
+    @Test
     void snapshot_ofTheSameState_isTheOneThatIsThere() throws IOException {
-        state.writeSnapshot();
+        state.writeSnapshot(false);
         Files.writeString(folder.resolve("group/sm/snapshot_1_1/mark"), "");
 
-        assertThat(state.writeSnapshot()).isEqualTo(1);
+        assertThat(state.writeSnapshot(false)).isEqualTo(1);
 
         assertThat(kept()).containsExactly("snapshot_1_1");
         assertThat(folder.resolve("group/sm/snapshot_1_1/mark")).exists();

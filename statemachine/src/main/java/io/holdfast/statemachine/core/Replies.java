@@ -192,7 +192,7 @@ public final class Replies {
             reply = withoutContent(full);
         }
         if (isNew) {
-            context.rows().upsert(Tables.REPLIES, key, reply);
+            context.rows().insertUnread(Tables.REPLIES, key, reply);
         } else {
             context.rows().insert(Tables.REPLIES, key, reply); // fails if the wait has ended before
         }

@@ -79,7 +79,7 @@ public final class Sessions {
     public void addHolding(SessionId session, ObjectId object) {
         Key key = Tables.HOLDINGS.key(session.value(), object.value());
         if (context.rows().get(Tables.HOLDINGS, key) == null) {
-            context.rows().upsert(Tables.HOLDINGS, key, HoldingRow.getDefaultInstance());
+            context.rows().insertUnread(Tables.HOLDINGS, key, HoldingRow.getDefaultInstance());
             change(session, row -> row.setHoldings(row.getHoldings() + 1));
         }
     }

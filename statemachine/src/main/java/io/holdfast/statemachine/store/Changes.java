@@ -20,8 +20,13 @@ import org.jspecify.annotations.Nullable;
  * defines the order of every iteration.
  */
 final class Changes {
-    /** Changed row; null if it was removed. */
-    record Change(@Nullable MessageLite row) {}
+    /**
+     * Change of one row.
+     *
+     * @param row null if the row was removed
+     * @param isNew true only if the store certainly does not have the row
+     */
+    record Change(@Nullable MessageLite row, boolean isNew) {}
 
     private final TreeSet<Key> keys = new TreeSet<>();
     /** Replaced after each entry, because to clear a map that was large once takes long. */
@@ -44,6 +49,8 @@ final class Changes {
         Change before = changes.put(key, change);
         if (before == null) {
             keys.add(key);
+        } else if (before.isNew() != change.isNew()) { // only the first change of a row refers to the store
+            changes.put(key, new Change(change.row(), before.isNew()));
         }
         return before;
     }

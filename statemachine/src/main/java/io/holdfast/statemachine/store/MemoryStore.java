@@ -51,6 +51,9 @@ public final class MemoryStore implements Store {
     @Override
     public void write(List<Change> changes) {
         for (Change change : changes) {
+            if (change.isNew() && rows.containsKey(change.key())) {
+                throw new IllegalArgumentException("the store already has the row " + Key.ofBytes(change.key()));
+            }
             byte[] value = change.value();
             if (value == null) {
                 rows.remove(change.key());

@@ -206,27 +206,34 @@ public final class Rows implements View {
         if (get(table, key) != null) {
             throw new IllegalStateException("the table " + table + " already has a row " + key);
         }
-        write(table, key, row);
+        write(table, key, row, true);
+    }
+
+    /**
+     * Adds a row without reading it first. The key must be new. Otherwise the old
+     * row may reappear after a later removal.
+     */
+    public <R extends MessageLite> void insertUnread(Table<R> table, Key key, R row) {
+        write(table, key, row, true);
     }
 
     /** Replaces an existing row. */
     public <R extends MessageLite> void update(Table<R> table, Key key, R row) {
         require(table, key);
-        write(table, key, row);
+        write(table, key, row, false);
     }
 
     /**
-     * Adds or replaces a row. Unlike {@link #insert} and {@link #update} it does not read the row first. Use it for
-     * rows whose keys are new, and for rows that were read before.
+     * Adds or replaces a row. Unlike {@link #insert} and {@link #update} it does not read the row first.
      */
     public <R extends MessageLite> void upsert(Table<R> table, Key key, R row) {
-        write(table, key, row);
+        write(table, key, row, false);
     }
 
     /** Removes an existing row. */
     public <R extends MessageLite> void delete(Table<R> table, Key key) {
         require(table, key);
-        change(key, null);
+        change(key, null, false);
     }
 
     /**
@@ -234,12 +241,12 @@ public final class Rows implements View {
      * the time to remove a row that is not cached.
      */
     public <R extends MessageLite> void deleteUnread(Table<R> table, Key key) {
-        change(key, null);
+        change(key, null, false);
     }
 
     /** Removes a row that was read in this entry and not changed since, without reading it again. */
     public <R extends MessageLite> void delete(Row<R> read) {
-        change(read.key(), null);
+        change(read.key(), null, false);
     }
 
     /** Returns the current position, for {@link #rollback}. */
@@ -263,33 +270,34 @@ public final class Rows implements View {
     /** Writes all changes to the store at once. */
     public void commit() {
         List<Store.Change> settled = new ArrayList<>(changes.size());
-        changes.forEach((key, change) -> settled.add(settle(key, change.row())));
+        changes.forEach((key, change) -> settled.add(settle(key, change)));
         writer.accept(settled);
         changes.clear();
         undo.clear();
         work = 0;
     }
 
-    private Store.Change settle(Key key, @Nullable MessageLite row) {
+    private Store.Change settle(Key key, Changes.Change change) {
+        MessageLite row = change.row();
         if (row == null) {
             cache.remove(key);
-            return new Store.Change(key.bytes(), null);
+            return new Store.Change(key.bytes(), null, change.isNew());
         }
         byte[] bytes = row.toByteArray();
         cache.put(key, row, RowWeight.of(row, bytes.length));
-        return new Store.Change(key.bytes(), bytes);
+        return new Store.Change(key.bytes(), bytes, change.isNew());
     }
 
-    private void write(Table<?> table, Key key, MessageLite row) {
+    private void write(Table<?> table, Key key, MessageLite row, boolean isNew) {
         if (table.since() > version) {
             throw new UnsupportedTableException(table, version);
         }
-        change(key, row);
+        change(key, row, isNew);
     }
 
-    private void change(Key key, @Nullable MessageLite row) {
+    private void change(Key key, @Nullable MessageLite row, boolean isNew) {
         work += CHANGE_WORK + (row == null ? 0 : row.getSerializedSize() / CHANGE_BYTES_PER_UNIT);
-        undo.add(new Undo(key, changes.put(key, new Changes.Change(row))));
+        undo.add(new Undo(key, changes.put(key, new Changes.Change(row, isNew))));
     }
 
     private static <T> @Nullable T next(Iterator<T> iterator) {

@@ -12,9 +12,18 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread reads and writes. Any thread may use snapshots and the methods for checkpoints.
  */
 public interface Store extends StoreReader {
-    /** Row to be written, or to be removed if {@code value} is null. Instances are never compared. */
+    /**
+     * Row to be written, or to be removed if {@code value} is null. Instances are never compared.
+     *
+     * @param isNew true only if the store certainly has no row with this key
+     */
     @SuppressWarnings("ArrayRecordComponent")
-    record Change(byte[] key, byte @Nullable [] value) {}
+    record Change(byte[] key, byte @Nullable [] value, boolean isNew) {
+        /** Creates the change of a row that may exist. */
+        public Change(byte[] key, byte @Nullable [] value) {
+            this(key, value, false);
+        }
+    }
 
     /** Makes all changes, or none. */
     void write(List<Change> changes);

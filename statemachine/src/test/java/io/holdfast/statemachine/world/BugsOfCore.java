@@ -14,7 +14,7 @@ final class BugsOfCore {
                         "a reply is not stored",
                         Invariant.EXACTLY_ONCE,
                         "core/Replies.java",
-                        "context.rows().upsert(Tables.REPLIES, key, reply);",
+                        "context.rows().insertUnread(Tables.REPLIES, key, reply);",
                         "",
                         ".setOutcomes(row.getOutcomes() + 1)",
                         ""),

@@ -8,8 +8,10 @@ import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.StateDigest;
+import io.holdfast.statemachine.store.Store;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,7 +21,7 @@ import java.util.Objects;
 final class Replica {
     private final List<Logged> log;
     private final SeededRandom random;
-    private MemoryStore store;
+    private Store store;
     private Kernel kernel;
 
     /** Entry of the log, with the result of the primary. */
@@ -37,8 +39,8 @@ final class Replica {
     Replica(List<Logged> log, MemoryStore store, SeededRandom random) {
         this.log = log;
         this.random = random;
-        this.store = store;
-        this.kernel = new Kernel(store);
+        this.store = new BufferedStore(store); // the primary has no buffer, so a difference shows in the results
+        this.kernel = new Kernel(this.store);
     }
 
     /** Applies the log to its end, and compares the state with that of the primary. */
@@ -71,7 +73,7 @@ final class Replica {
     }
 
     private void restart() {
-        store = store.copy();
+        store = new BufferedStore((MemoryStore) store.snapshot());
         kernel = new Kernel(store);
     }
 }
