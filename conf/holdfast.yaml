@@ -97,7 +97,8 @@ limits:
 # Replication of the log.
 raft:
   # Range of the time without a message from the leader after which a follower starts an election. Shorter times detect
-  # a failed leader sooner, and depose a busy leader more often.
+  # a failed leader sooner, and depose a busy leader more often. A leader that does not respond is deposed after
+  # the mean of both.
   #election-min: 500ms
   #election-max: 1s
   # Log entries that the leader replicates at the same time. It uses more than two only while entries are full.
@@ -109,10 +110,13 @@ raft:
 snapshots:
   # Size of the applied entries after which a node takes a snapshot.
   #log-bytes: 64MiB
-  # Number of applied entries after which it takes one. A starting node applies all entries since its last snapshot.
+  # Number of applied entries after which it takes one.
   #log-entries: 50000
   # Time after which it takes one, if it has applied any entry.
   #interval: 10m
+  # Time spent on applying entries after which a node writes a snapshot for its own restart, at most every 3 s. This
+  # snapshot purges no log.
+  #apply-time: 250ms
 
 # Free space on the file system of the data folder.
 disk:

@@ -63,7 +63,7 @@ class ResetLinksIT {
                     .isBetween(term, term + 1);
             assertThat(Files.readString(cluster.log(follower)))
                     .as("the follower met a leader that refuses connections")
-                    .contains("leader refuses connections from this node");
+                    .contains("leader does not answer this node");
             assertThat(writer.failures()).isEmpty();
             List<ClientProcess.Event> writes = writer.events(); // one copy, because the writer continues
             long longest = longestGapMillis(writes.subList(before, writes.size()));

@@ -130,9 +130,12 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         }
     }
 
-    /** Answers the clients that have connected during an election, if there is a leader now. */
-    public void answerWaitingClients() {
-        context.handshake().answerWaiting();
+    /**
+     * Answers the clients that have connected during an election, if there is a leader now. Returns whether any still
+     * wait.
+     */
+    public boolean answerWaitingClients() {
+        return context.handshake().answerWaiting();
     }
 
     private boolean hasStream(SessionId session) {
@@ -154,6 +157,11 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     /** Returns the state of the term in which this node leads; null if it does not lead. */
     public @Nullable LeaderTerm leaderTerm() {
         return leadership.current();
+    }
+
+    /** Sets an action that runs after each entry of this leader, on the thread that applies it. It must not block. */
+    public void afterEachEntry(Runnable action) {
+        delivery.afterEachEntry(action);
     }
 
     /** Returns the cluster version under which this node, as the leader, appends entries. */
@@ -222,11 +230,15 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
 
     // ---- limits
 
-    /** Reads paused streams that have room again, and ends slow and stalled streams. */
-    public void resumeReading() {
+    /**
+     * Reads paused streams that have room again, and ends slow and stalled streams. Returns whether any are still
+     * paused.
+     */
+    public boolean resumeReading() {
         context.flow().endSlowReaders();
         context.flow().endStalled(System.nanoTime());
         context.flow().resumeReading();
+        return context.flow().paused() > 0;
     }
 
     /** Ends the session streams and keep-alive streams that have sent no message in time. */

@@ -29,6 +29,8 @@ final class ResultDelivery {
     /** Streams with results of the entry that is being applied. */
     private final List<SessionStream> toFlush = new ArrayList<>();
 
+    private volatile Runnable afterEntry = () -> {};
+
     ResultDelivery(
             Leadership leadership,
             StreamRegistry streams,
@@ -54,6 +56,10 @@ final class ResultDelivery {
      */
     boolean sessionOpening(GatewayRequest.SessionOpening opening) {
         return handshake.opening(opening);
+    }
+
+    void afterEachEntry(Runnable action) {
+        afterEntry = action;
     }
 
     private boolean isCurrent(SessionStream stream) {
@@ -131,6 +137,7 @@ final class ResultDelivery {
         }
         operators.applied(applied);
         batcher.entryApplied(applied.backlog() > 0, applied.isUnfinished());
+        afterEntry.run();
         flow.endSlowReaders();
         flow.resumeReading();
     }

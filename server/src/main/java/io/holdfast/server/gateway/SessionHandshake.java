@@ -79,16 +79,17 @@ final class SessionHandshake {
         }
     }
 
-    /** Answers the clients that wait for the end of an election. Housekeeping calls this method periodically. */
-    void answerWaiting() {
+    /** Answers the clients that wait for the end of an election. Returns whether any still wait. */
+    boolean answerWaiting() {
         if (waiting.isEmpty()) {
-            return;
+            return false;
         }
         boolean isElecting = leadership.current() == null && directory.isElecting(); // once for all clients
         waiting.answer(
                 System.nanoTime(),
                 (stream, hello) -> !isElecting && answer(stream, hello),
                 stream -> stream.notLeader(directory.hint()));
+        return !waiting.isEmpty();
     }
 
     /** Returns false if the client must wait, because the cluster elects a leader. */

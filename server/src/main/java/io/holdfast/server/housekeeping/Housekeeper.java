@@ -14,10 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the periodic tasks of a node. The fast ticks never wait for the disk or for other nodes. */
 public final class Housekeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeper.class);
-    private static final long TICK_MILLIS = 10;
-    private static final long STALENESS_MILLIS = 50;
     private static final long SLOW_TICK_MILLIS = 500;
-    private static final long PROBE_MILLIS = 25;
     private static final long DISKS_MILLIS = 2_000;
 
     private final RaftNode raft;
@@ -28,9 +25,9 @@ public final class Housekeeper implements AutoCloseable {
     private final MemberDisks memberDisks;
     private final Runnable noteMembership;
     private final Watchdog watchdog;
-    private final ScheduledExecutorService ticks;
+    private final Ticker ticks;
     private final ScheduledExecutorService slowTicks;
-    private final ScheduledExecutorService probes;
+    private final Ticker probes;
     private final ScheduledExecutorService disks;
 
     public Housekeeper(
@@ -50,24 +47,27 @@ public final class Housekeeper implements AutoCloseable {
         this.memberDisks = memberDisks;
         this.noteMembership = noteMembership;
         this.watchdog = watchdog;
-        this.ticks = Executors.newSingleThreadScheduledExecutor(
-                task -> daemon(task, "ticks-" + config.self().name()));
+        this.ticks = new Ticker("ticks-" + config.self().name(), this::tick);
         this.slowTicks = Executors.newSingleThreadScheduledExecutor(
                 task -> daemon(task, "slow-ticks-" + config.self().name()));
-        this.probes = Executors.newSingleThreadScheduledExecutor(
-                task -> daemon(task, "probes-" + config.self().name()));
+        this.probes = new Ticker("probes-" + config.self().name(), probe::tick);
         this.disks = Executors.newSingleThreadScheduledExecutor(
                 task -> daemon(task, "disks-" + config.self().name()));
-        ScheduledFuture<?> unused = ticks.scheduleWithFixedDelay(
-                safely(leaderDuties::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        unused = ticks.scheduleWithFixedDelay(
-                safely(gateway::answerWaitingClients), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        unused = ticks.scheduleWithFixedDelay(
-                safely(raft::updateStaleness), STALENESS_MILLIS, STALENESS_MILLIS, TimeUnit.MILLISECONDS);
-        unused = slowTicks.scheduleWithFixedDelay(
+        gateway.afterEachEntry(ticks::shortenPause);
+        ticks.start();
+        probes.start();
+        ScheduledFuture<?> unused = slowTicks.scheduleWithFixedDelay(
                 safely(this::slowTick), SLOW_TICK_MILLIS, SLOW_TICK_MILLIS, TimeUnit.MILLISECONDS);
-        unused = probes.scheduleWithFixedDelay(safely(probe::tick), PROBE_MILLIS, PROBE_MILLIS, TimeUnit.MILLISECONDS);
+
         unused = disks.scheduleWithFixedDelay(safely(this::watchOthers), 0, DISKS_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns the milliseconds until the next tick. */
+    private long tick() {
+        boolean isUrgent = leaderDuties.tick();
+        isUrgent |= gateway.answerWaitingClients();
+        raft.updateStaleness();
+        return isUrgent ? Ticker.SHORT_MILLIS : LeaderDuties.IDLE_MILLIS;
     }
 
     private void slowTick() {
@@ -110,9 +110,9 @@ public final class Housekeeper implements AutoCloseable {
 
     @Override
     public void close() {
-        ticks.shutdownNow();
+        ticks.close();
         slowTicks.shutdownNow();
-        probes.shutdownNow();
+        probes.close();
         disks.shutdownNow();
     }
 }

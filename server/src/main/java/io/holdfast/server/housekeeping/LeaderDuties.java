@@ -14,8 +14,13 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderDuties {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDuties.class);
+    /** Time between two ticks while no task is urgent. */
+    static final long IDLE_MILLIS = 50;
+
+    private static final long IDLE_NANOS = IDLE_MILLIS * 1_000_000;
+
     private static final long IDLE_PULSE_NANOS = 1_000_000_000;
-    /** Maximum time for which a keep-alive waits for the next batch. */
+    /** Minimum time between two batches that only keep-alives cause. */
     private static final long KEEP_ALIVE_NANOS = 40_000_000;
     /** Time between two ticks after which the leader assumes that its process was paused. */
     private static final long PAUSED_NANOS = 1_000_000_000;
@@ -24,18 +29,21 @@ final class LeaderDuties {
     private long lastTick = System.nanoTime();
     private long lastFlush = System.nanoTime();
     private long lastPulse = System.nanoTime();
+    private long lastCommand = System.nanoTime();
+    private long revision;
 
     LeaderDuties(Gateway gateway) {
         this.gateway = gateway;
     }
 
-    void tick() {
+    /** Runs the tasks, and returns whether the next tick must follow soon. */
+    boolean tick() {
         long now = System.nanoTime();
         long gap = now - lastTick;
         lastTick = now;
         LeaderTerm serving = gateway.leaderTerm();
         if (serving == null) {
-            return;
+            return false;
         }
         if (gap > PAUSED_NANOS) {
             LOG.warn("process was paused, renewing all sessions millis={}", gap / 1_000_000);
@@ -43,7 +51,17 @@ final class LeaderDuties {
         }
         expire(serving, now);
         pulse(serving, now);
-        gateway.resumeReading();
+        return gateway.resumeReading() || isBusy(serving, now);
+    }
+
+    /** Returns whether a timer is due soon, or clients may still acknowledge the outcomes of recent commands. */
+    private boolean isBusy(LeaderTerm serving, long now) {
+        if (serving.kernel().revision() != revision) {
+            revision = serving.kernel().revision();
+            lastCommand = now;
+        }
+        return now - lastCommand < IDLE_NANOS
+                || serving.kernel().earliestTimer() <= serving.clock().now() + IDLE_NANOS;
     }
 
     private void expire(LeaderTerm serving, long now) {

@@ -14,12 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a leader whose process has ended, before the election timeout. A node considers the leader dead if it has
- * missed a heartbeat and the leader's machine refuses a connection, because no process listens any more. A broken link
- * can have the same symptoms, so a follower stands for election only if a majority considers the leader dead at the
- * same time. If the machine does not respond at all, or if the leader is only slow, the election timeout applies.
+ * Detects a failed leader before the election timeout. A node considers the leader dead if it has missed a heartbeat
+ * and the leader's machine refuses a connection, because no process listens any more. A broken link can have the same
+ * symptoms, so a follower stands for election only if a majority considers the leader dead at the same time. If the
+ * leader responds, but sends no heartbeat, the election timeout applies.
  *
- * <p>A leader also counts as dead if it reports that it has stepped down, as it does after a long pause (ADR 42).
+ * <p>A leader also counts as dead if it reports that it has stepped down, as it does after a long pause (ADR 42). A
+ * leader that has left a probe unanswered counts as dead after the mean election timeout (ADR 46). Ratis alone would
+ * take up to twice its timeout.
  *
  * <p>Two candidates would split the votes. So a node grants its pre-vote only to a better candidate: one with a newer
  * log or, if the logs are equal, with a smaller peer id. Among up to three followers, only one gets enough pre-votes
@@ -37,10 +39,24 @@ public final class LeaderProbe {
     /** Minimum number of members with which two followers could both get enough pre-votes. */
     private static final int MEMBERS_WITH_TURNS = 5;
 
+    /** Time between two probes of a silent leader. */
+    private static final long PROBE_MILLIS = 25;
+
     private final double electionMinMillis;
+    private final long meanTimeoutMillis;
     private final Follower follower;
     /** True if it was logged that this node waits for a majority. */
     private boolean waiting;
+
+    /** True if the leader has not answered a probe since its last message. */
+    private boolean unanswered;
+
+    /** Answer of a leader to a probe. */
+    enum Reply {
+        LEADS,
+        STEPPED_DOWN,
+        NONE
+    }
 
     /** Interface to this node as a follower, and to the other members. */
     interface Follower {
@@ -58,8 +74,8 @@ public final class LeaderProbe {
         /** Returns whether the leader's machine refuses a connection to its Raft port. Blocks for at most 200 ms. */
         boolean isRefusedBy(Silence leader);
 
-        /** Returns whether the leader reports that it no longer leads. Blocks for at most 200 ms. */
-        boolean hasSteppedDown(Silence leader);
+        /** Requests the role of the leader. Blocks for at most 200 ms. */
+        Reply roleOf(Silence leader);
 
         /**
          * Requests the pre-votes of all members except the leader.
@@ -84,7 +100,8 @@ public final class LeaderProbe {
      */
     record Silence(String leader, InetSocketAddress raft, long millis, int rank, int members) {}
 
-    LeaderProbe(Duration electionMin, Follower follower) {
+    LeaderProbe(Duration electionMin, Duration electionMax, Follower follower) {
+        this.meanTimeoutMillis = electionMin.plus(electionMax).toMillis() / 2;
         this.electionMinMillis = electionMin.toMillis();
         this.follower = follower;
     }
@@ -97,25 +114,43 @@ public final class LeaderProbe {
     /** Returns the probe of a node that has started Raft. */
     public static LeaderProbe of(NodeConfig config, RaftNode raft, PeerDiscovery peers) {
         Duration electionMin = config.raft().electionMin();
-        return new LeaderProbe(electionMin, new RaftFollower(raft, peers, new PeerRoutes(config), electionMin));
+        return new LeaderProbe(
+                electionMin,
+                config.raft().electionMax(),
+                new RaftFollower(raft, peers, new PeerRoutes(config), electionMin));
     }
 
-    /** Stands for election if a majority considers the leader dead. One thread calls this method periodically. */
-    void tick() {
+    /**
+     * Stands for election if a majority considers the leader dead. One thread calls this method periodically.
+     *
+     * @return the milliseconds until the next call
+     */
+    long tick() {
         Silence silence = follower.silence();
-        if (silence == null || silence.millis() < patienceMillis(silence)) {
+        long untilMissed = missedMillis() - (silence == null ? 0 : silence.millis());
+        if (silence == null || untilMissed > 0) {
             waiting = false;
-            return;
+            unanswered = false;
+            return untilMissed;
         }
         TermIndex last = follower.lastEntry();
-        if (last == null || !isDead(silence)) {
-            return;
+        if (last != null && isDead(silence) && silence.millis() >= patienceMillis(silence)) {
+            standWithMajority(silence, last);
         }
+        return PROBE_MILLIS;
+    }
+
+    private long missedMillis() {
+        return (long) (electionMinMillis * MISSED_HEARTBEAT);
+    }
+
+    private void standWithMajority(Silence silence, TermIndex last) {
         PreVoteRequest request = PreVoteRequest.newBuilder()
                 .setCandidate(follower.id())
                 .setLeader(silence.leader())
                 .setLastLogTerm(last.getTerm())
                 .setLastLogIndex(last.getIndex())
+                .setTimedOut(unanswered)
                 .build();
         if (!follower.isGranted(request, silence.members() / 2)) {
             noteWaiting(silence);
@@ -131,14 +166,14 @@ public final class LeaderProbe {
 
     private double patienceMillis(Silence silence) {
         int turn = silence.members() < MEMBERS_WITH_TURNS ? 0 : silence.rank();
-        return electionMinMillis * (MISSED_HEARTBEAT + turn * STAGGER);
+        return (unanswered ? meanTimeoutMillis : missedMillis()) + electionMinMillis * turn * STAGGER;
     }
 
     private void noteWaiting(Silence silence) {
         if (!waiting) {
             waiting = true;
             LOG.info(
-                    "leader refuses connections from this node, or has stepped down; waiting for a majority"
+                    "leader does not answer this node, or has stepped down; waiting for a majority"
                             + " leader={} address={}",
                     silence.leader(),
                     silence.raft());
@@ -146,7 +181,7 @@ public final class LeaderProbe {
     }
 
     /**
-     * Returns whether this node considers the same leader dead, and the candidate better than itself. Blocks for at
+     * Returns whether this node considers the same leader dead, and the candidate better than itself.  Blocks for at
      * most 400 ms. Any thread may call this method.
      */
     public boolean grants(PreVoteRequest candidate) {
@@ -156,7 +191,16 @@ public final class LeaderProbe {
                 && last != null
                 && silence.leader().equals(candidate.getLeader())
                 && isBetter(candidate, last)
-                && isDead(silence);
+                && agrees(candidate, silence);
+    }
+
+    /** Requires the same evidence as the candidate has. A silence outlasts the failure of a link by a heartbeat. */
+    private boolean agrees(PreVoteRequest candidate, Silence silence) {
+        if (candidate.getTimedOut()) {
+            return silence.millis() >= meanTimeoutMillis;
+        }
+        return silence.millis() >= missedMillis()
+                && (follower.isRefusedBy(silence) || follower.roleOf(silence) == Reply.STEPPED_DOWN);
     }
 
     private boolean isBetter(PreVoteRequest candidate, TermIndex last) {
@@ -166,7 +210,17 @@ public final class LeaderProbe {
     }
 
     private boolean isDead(Silence silence) {
-        return silence.millis() >= electionMinMillis * MISSED_HEARTBEAT
-                && (follower.isRefusedBy(silence) || follower.hasSteppedDown(silence));
+        if (silence.millis() < missedMillis()) {
+            return false;
+        }
+        if (unanswered) { // another probe would block beyond the timeout
+            return silence.millis() >= meanTimeoutMillis;
+        }
+        if (follower.isRefusedBy(silence)) {
+            return true;
+        }
+        Reply reply = follower.roleOf(silence);
+        unanswered = reply == Reply.NONE;
+        return reply == Reply.STEPPED_DOWN;
     }
 }

@@ -91,10 +91,12 @@ final class RaftFollower implements LeaderProbe.Follower {
     }
 
     @Override
-    public boolean hasSteppedDown(LeaderProbe.Silence leader) {
+    public LeaderProbe.Reply roleOf(LeaderProbe.Silence leader) {
         return peers.identity(PeerIds.node(leader.leader()), Duration.ofMillis(PROBE_MILLIS))
-                .filter(identity -> identity.hasLogEnd() && identity.getLogEnd().getLedTerm() == 0)
-                .isPresent();
+                .map(identity -> identity.hasLogEnd() && identity.getLogEnd().getLedTerm() == 0
+                        ? LeaderProbe.Reply.STEPPED_DOWN
+                        : LeaderProbe.Reply.LEADS)
+                .orElse(LeaderProbe.Reply.NONE);
     }
 
     @Override

@@ -21,7 +21,7 @@ class LeaderProbeTest {
             .build();
 
     private final StubFollower follower = new StubFollower();
-    private final LeaderProbe probe = new LeaderProbe(Duration.ofMillis(500), follower);
+    private final LeaderProbe probe = new LeaderProbe(Duration.ofMillis(500), Duration.ofSeconds(1), follower);
 
     private static final class StubFollower implements LeaderProbe.Follower {
         private final List<LeaderProbe.Silence> stood = new ArrayList<>();
@@ -29,7 +29,7 @@ class LeaderProbeTest {
         private LeaderProbe.@Nullable Silence silence;
         private @Nullable TermIndex last = TermIndex.valueOf(2, 7);
         private boolean refused = true;
-        private boolean steppedDown;
+        private LeaderProbe.Reply role = LeaderProbe.Reply.LEADS;
         private int granted = 1;
         private String id = "n3";
         private Runnable whileAsking = () -> {};
@@ -55,8 +55,8 @@ class LeaderProbeTest {
         }
 
         @Override
-        public boolean hasSteppedDown(LeaderProbe.Silence leader) {
-            return steppedDown;
+        public LeaderProbe.Reply roleOf(LeaderProbe.Silence leader) {
+            return role;
         }
 
         @Override
@@ -118,12 +118,57 @@ class LeaderProbeTest {
     void leaderHasSteppedDown_countsAsDead() {
         follower.silence = silence(300, 0, 3);
         follower.refused = false;
-        follower.steppedDown = true;
+        follower.role = LeaderProbe.Reply.STEPPED_DOWN;
 
         probe.tick();
 
         assertThat(follower.stood).containsExactly(silence(300, 0, 3));
         assertThat(probe.grants(CANDIDATE)).isTrue();
+    }
+
+    @Test
+    void leaderWithoutAnswer_countsAsDead_afterTheMeanElectionTimeout() {
+        follower.refused = false;
+        follower.role = LeaderProbe.Reply.NONE;
+        tickAt(300);
+        tickAt(749);
+        assertThat(follower.asked).isEmpty();
+        tickAt(750);
+        assertThat(follower.stood).hasSize(1);
+    }
+
+    @Test
+    void grants_candidateThatHasTimedOut_onlyAfterTheSameSilence() {
+        PreVoteRequest timedOut = CANDIDATE.toBuilder().setTimedOut(true).build();
+        follower.silence = silence(749, 1, 3);
+        assertThat(probe.grants(timedOut)).isFalse();
+        follower.refused = false;
+        follower.silence = silence(750, 1, 3);
+        assertThat(probe.grants(timedOut)).isTrue();
+        assertThat(probe.grants(CANDIDATE)).isFalse();
+    }
+
+    @Test
+    void unansweredProbe_isForgotten_afterAHeartbeat() {
+        follower.refused = false;
+        follower.role = LeaderProbe.Reply.NONE;
+        tickAt(300);
+        tickAt(0);
+        follower.role = LeaderProbe.Reply.LEADS;
+        tickAt(5_000);
+        assertThat(follower.asked).isEmpty();
+    }
+
+    @Test
+    void tick_restsUntilAHeartbeatCanBeMissed() {
+        assertThat(probe.tick()).isEqualTo(300);
+        assertThat(tickAt(240)).isEqualTo(60);
+        assertThat(tickAt(300)).isEqualTo(25);
+    }
+
+    private long tickAt(long silentMillis) {
+        follower.silence = silence(silentMillis, 0, 3);
+        return probe.tick();
     }
 
     @Test

@@ -27,6 +27,7 @@ final class ProbedCluster {
     private final boolean[][] reset;
     private Runnable everyMilli = () -> {};
     private boolean steppedDown;
+    private boolean dropsPackets;
     private long now;
 
     ProbedCluster(int members, Random random) {
@@ -53,6 +54,11 @@ final class ProbedCluster {
     /** Ends the heartbeats of the leader, which still accepts connections. */
     void stepDown() {
         steppedDown = true;
+    }
+
+    /** Makes failed links and nodes silent, so that they refuse no connection. */
+    void dropPackets(boolean drops) {
+        dropsPackets = drops;
     }
 
     /** Makes the link between two nodes refuse and reset connections, or work again. */
@@ -89,7 +95,10 @@ final class ProbedCluster {
     private final class Follower implements LeaderProbe.Follower {
         private final int number;
         private final int phase = random.nextInt(HEARTBEAT_MILLIS);
-        private final LeaderProbe probe = new LeaderProbe(Duration.ofMillis(ELECTION_MIN_MILLIS), this);
+        private final LeaderProbe probe = new LeaderProbe(
+                Duration.ofMillis(ELECTION_MIN_MILLIS),
+                Duration.ofMillis(ELECTION_MIN_MILLIS).multipliedBy(2),
+                this);
         private long lastHeartbeat;
         private long lastLogIndex = 1;
 
@@ -121,12 +130,15 @@ final class ProbedCluster {
 
         @Override
         public boolean isRefusedBy(LeaderProbe.Silence leader) {
-            return !isConnected(0, number);
+            return !dropsPackets && !isConnected(0, number);
         }
 
         @Override
-        public boolean hasSteppedDown(LeaderProbe.Silence leader) {
-            return steppedDown && isConnected(0, number);
+        public LeaderProbe.Reply roleOf(LeaderProbe.Silence leader) {
+            if (!isConnected(0, number)) {
+                return LeaderProbe.Reply.NONE;
+            }
+            return steppedDown ? LeaderProbe.Reply.STEPPED_DOWN : LeaderProbe.Reply.LEADS;
         }
 
         @Override

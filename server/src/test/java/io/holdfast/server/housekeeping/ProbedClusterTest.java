@@ -33,6 +33,7 @@ class ProbedClusterTest {
             int[] left = {0};
             cluster.everyMilli(() -> {
                 if (left[0]-- == 0) {
+                    cluster.dropPackets(random.nextBoolean());
                     resetMinority(cluster, members, random);
                     left[0] = STEADY_MILLIS + random.nextInt(1_000);
                 }
@@ -85,6 +86,22 @@ class ProbedClusterTest {
 
             cluster.run(FOUND_MILLIS);
 
+            assertThat(cluster.candidates())
+                    .as("members that stood, seed %d", seed)
+                    .hasSizeBetween(1, members == 3 ? 1 : 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void leaderWithoutAnswers_isReplaced(int members) {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Random random = new Random(seed);
+            ProbedCluster cluster = new ProbedCluster(members, random);
+            cluster.run(1_000 + random.nextInt(1_000));
+            cluster.dropPackets(true);
+            cluster.crash(0);
+            cluster.run(1_200);
             assertThat(cluster.candidates())
                     .as("members that stood, seed %d", seed)
                     .hasSizeBetween(1, members == 3 ? 1 : 2);
