@@ -732,7 +732,9 @@ public final class FakeCluster implements AutoCloseable {
                 NotLeader.Builder notLeader =
                         NotLeader.newBuilder().addAllMembers(members()).setCluster(cluster);
                 if (leader >= 0) {
-                    notLeader.setLeaderAddress(nodes.get(leader).address());
+                    notLeader
+                            .setLeader("n" + leader)
+                            .setLeaderAddress(nodes.get(leader).address());
                 }
                 out.onNext(ServerFrame.newBuilder().setNotLeader(notLeader).build());
                 out.onCompleted();
@@ -766,6 +768,7 @@ public final class FakeCluster implements AutoCloseable {
                             .setMaxKeyBytes(1 << 16)
                             .setMaxFrameBytes(maxFrameBytes)
                             .setLastSequence(session.receivedAtWelcome)
+                            .setNode("n" + index)
                             .setCluster(cluster)
                             .addAllMembers(members()))
                     .build());

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
@@ -51,6 +50,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     }
 
     private final String address;
+    private final Channels channels;
     private final ConnectProgress progress;
     private final Session session;
     private final Events events;
@@ -61,12 +61,13 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
     private Connection(
             String address,
-            ManagedChannel channel,
+            Channels channels,
             ConnectProgress progress,
             Session session,
             Events events,
             LongSupplier nanoTime) {
-        super(channel);
+        super(channels.open(address, progress));
+        this.channels = channels;
         this.address = address;
         this.progress = progress;
         this.session = session;
@@ -83,11 +84,11 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
      */
     static Connection open(
             String address, Channels channels, Session session, Hello hello, Events events, LongSupplier nanoTime) {
-        ConnectProgress progress = new ConnectProgress();
-        ManagedChannel channel = channels.open(address, progress);
-        Connection connection = new Connection(address, channel, progress, session, events, nanoTime);
+        Connection connection = new Connection(address, channels, new ConnectProgress(), session, events, nanoTime);
         try {
-            SessionsGrpc.newStub(channel).withOnReadyThreshold(READY_BYTES).connect(connection);
+            SessionsGrpc.newStub(connection.channel())
+                    .withOnReadyThreshold(READY_BYTES)
+                    .connect(connection);
             connection.sendMessage(ClientFrame.newBuilder().setHello(hello).build());
         } catch (Throwable e) {
             connection.abandon("It was not begun");
@@ -139,6 +140,11 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     /** Records that the node has answered over another connection. */
     void answeredElsewhere() {
         lastMessageAt = nanoTime.getAsLong();
+    }
+
+    /** Runs a task on the thread of the transport. */
+    void runOnTransport(Runnable task) {
+        channels.afterSending(task);
     }
 
     /** Sends requests. If the stream ends meanwhile, the next connection sends them again. */

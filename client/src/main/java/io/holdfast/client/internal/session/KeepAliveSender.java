@@ -56,6 +56,11 @@ final class KeepAliveSender {
         return silenceNanos;
     }
 
+    /** Returns the time without any message after which the answer to a keep-alive is overdue, in nanoseconds. */
+    long suspiciousNanos() {
+        return intervalNanos * 7 / 5;
+    }
+
     /** Begins to send keep-alives to the node that has accepted the session. Sends the first one immediately. */
     void begin(Connection welcomed, Welcome welcome) {
         end("Another connection was welcomed");

@@ -45,6 +45,7 @@ final class LeaderSearch {
     private final LeaderCandidates candidates;
     private final Backoff backoff = new Backoff();
     private final ConnectAttempts attempts;
+    private final SuccessorCheck successor;
     private @Nullable Connection connection;
     private @Nullable Future<?> attemptTimeout;
     private boolean welcomed;
@@ -62,6 +63,7 @@ final class LeaderSearch {
         this.options = options;
         this.channels = channels;
         this.events = events;
+        this.successor = new SuccessorCheck(keeper, channels);
         this.candidates = new LeaderCandidates(options.addresses());
     }
 
@@ -89,6 +91,21 @@ final class LeaderSearch {
         attemptAt = now();
         String address = candidates.next(now());
         Session session = keeper.session();
+        welcomed = false;
+        Connection attempt;
+        try {
+            attempt = Connection.open(address, channels, session, hello(session), events, options.nanoTime());
+        } catch (IllegalArgumentException e) {
+            unusable(address, String.valueOf(e.getMessage()));
+            return;
+        }
+        attempts.begin(address, attempt.progress());
+        attemptTimeout = keeper.schedule(
+                () -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(patienceMillis(session.key() != null)));
+        connection = attempt;
+    }
+
+    private Hello hello(Session session) {
         Hello.Builder hello = Hello.newBuilder()
                 .setVersion(1)
                 .setClientName(options.clientName())
@@ -103,18 +120,25 @@ final class LeaderSearch {
         } else if (lost != null) {
             hello.setLostSession(lost);
         }
-        welcomed = false;
-        Connection attempt;
-        try {
-            attempt = Connection.open(address, channels, session, hello.build(), events, options.nanoTime());
-        } catch (IllegalArgumentException e) {
-            unusable(address, String.valueOf(e.getMessage()));
-            return;
-        }
-        attempts.begin(address, attempt.progress());
-        attemptTimeout =
-                keeper.schedule(() -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(patienceMillis(key != null)));
-        connection = attempt;
+        return hello.build();
+    }
+
+    /** Checks whether another node has replaced the leader, and moves there if so. */
+    void checkSuccessor() {
+        successor.begin(hello(keeper.session()));
+    }
+
+    /** Ends that check, because the leader has answered. */
+    void endCheck() {
+        successor.end();
+    }
+
+    /** Leaves the leader for its successor. */
+    void moveTo(String address) {
+        LOG.info("leader was replaced, moving to its successor address={}", address);
+        leaveSuspect("It was replaced");
+        candidates.hint(address);
+        seekAfter(0);
     }
 
     /** Handles an invalid address that the cluster has reported. The configured addresses were checked before. */
@@ -149,6 +173,7 @@ final class LeaderSearch {
             attempts.reset();
             candidates.learn(welcome.getMembersList());
             candidates.trust(leader.address());
+            successor.follow(welcome);
         }
     }
 
@@ -284,6 +309,7 @@ final class LeaderSearch {
         connection = null;
         welcomed = false;
         stopAttemptTimeout();
+        successor.end();
         if (left != null) {
             keeper.stopKeepAlives(why);
             left.session().detach();

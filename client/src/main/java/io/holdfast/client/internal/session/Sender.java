@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * served yet. The thread that increments it from zero is the sender until it is zero again. Only that thread uses the
  * fields below it.
  *
+ * <p>While many requests are in flight, a caller hands its turn over to the thread of the transport. More requests then
+ * share a frame, and their callers need no check of their stack for sending.
+ *
  * <p>The sender can be any thread of the application, and can fail at any point, for example because memory is
  * exhausted. So each step can be repeated after a failure. A failure ends the connection but not the session: the next
  * connection sends all requests again that are in flight.
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class Sender {
     /** Maximum number of requests in a frame. Later requests are part of the next frame. */
     private static final int MOST_PER_FRAME = 1_024;
+
+    /** Number of requests in flight from which callers hand their turn over. */
+    private static final int BUSY_REQUESTS = 8;
 
     private final Session session;
     private final Outbox outbox;
@@ -41,6 +47,9 @@ final class Sender {
     private volatile @Nullable Supplier<RuntimeException> ended;
     private volatile @Nullable Throwable fault;
     private final AtomicReference<@Nullable Overdue> rejecting = new AtomicReference<>();
+
+    /** True while the turn waits for the thread of the transport. The thread that resets it is the sender. */
+    private final AtomicBoolean handedOver = new AtomicBoolean();
 
     private final AtomicInteger turns = new AtomicInteger();
     private final ArrayDeque<PendingRequest> again = new ArrayDeque<>();
@@ -139,12 +148,37 @@ final class Sender {
      * <p>The method never throws an exception, because the other threads would then lose their sender. A thread with
      * too little stack leaves the requests to the next thread, at the latest to the session thread.
      *
-     * @param hasStack whether this thread is known to have enough stack
+     * @param hasStack whether this thread is a caller that is known to have enough stack
      */
     void drain(boolean hasStack) {
         if (!take(hasStack)) {
             return;
         }
+        Connection connection = attached;
+        if (hasStack && connection != null && inFlight.count() >= BUSY_REQUESTS) {
+            handOver(connection);
+        } else {
+            serveTurns();
+        }
+    }
+
+    private void handOver(Connection connection) {
+        handedOver.set(true);
+        try {
+            connection.runOnTransport(this::serveHandedOver);
+        } catch (Throwable e) { // memory is exhausted
+            serveHandedOver();
+        }
+    }
+
+    /** Sends now if a caller has handed its turn over. The calling thread must have enough stack. */
+    void serveHandedOver() {
+        if (handedOver.getAndSet(false)) {
+            serveTurns();
+        }
+    }
+
+    private void serveTurns() {
         int served = 1;
         do {
             try {

@@ -178,6 +178,7 @@ public final class Session {
         }
         flush();
         if (!acknowledged.isEmpty()) {
+            sender.serveHandedOver(); // sends the acknowledgements before the callers continue
             afterSending.execute(() -> acknowledged.forEach(Runnable::run));
         }
     }

@@ -65,11 +65,24 @@ final class SessionMonitor {
      */
     private void tickLater() {
         try {
-            keeper.later(this::tick, Math.max(1, keepAlives.intervalNanos() / 2));
+            keeper.later(this::tick, nanosUntilCheck());
         } catch (OutOfMemoryError e) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             tickLater();
         }
+    }
+
+    /** Returns half an interval of the keep-alives, or less if the leader is silent. */
+    private long nanosUntilCheck() {
+        long interval = keepAlives.intervalNanos();
+        Connection connection = search.welcomed();
+        long untilSuspicious =
+                connection == null ? interval : keepAlives.suspiciousNanos() - silenceNanos(connection, now());
+        return Math.max(1, untilSuspicious > 0 ? Math.min(interval / 2, untilSuspicious) : interval / 5);
+    }
+
+    private long silenceNanos(Connection connection, long now) {
+        return now - Math.max(connection.lastMessageAt(), resumedAt);
     }
 
     /** Checks the session now. */
@@ -106,11 +119,16 @@ final class SessionMonitor {
         if (fault != null) {
             LOG.warn("sending failed, reconnecting session={}", session.id(), fault);
             search.againFromHere("Sending over it failed");
-        } else if (now - Math.max(connection.lastMessageAt(), resumedAt) > keepAlives.silenceNanos()) {
+        } else if (silenceNanos(connection, now) > keepAlives.silenceNanos()) {
             LOG.info("node does not answer, trying another one address={}", connection.address());
             search.elsewhere("It does not answer");
         } else {
             keepAlives.tick(now, resumedAt);
+            if (silenceNanos(connection, now) >= keepAlives.suspiciousNanos()) {
+                search.checkSuccessor();
+            } else {
+                search.endCheck();
+            }
         }
     }
 

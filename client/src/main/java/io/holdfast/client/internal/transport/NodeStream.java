@@ -27,6 +27,10 @@ public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
         this.channel = channel;
     }
 
+    protected final ManagedChannel channel() {
+        return channel;
+    }
+
     /** Handles the readiness of the transport to send. Runs on the transport's thread and must not block. */
     protected abstract void becameReady();
 
