@@ -17,6 +17,8 @@ import io.holdfast.chaos.power.PowerLossRun;
 import io.holdfast.chaos.report.RunResult;
 import io.holdfast.chaos.run.ChaosRun;
 import io.holdfast.chaos.run.Preset;
+import io.holdfast.chaos.stale.RoundBug;
+import io.holdfast.chaos.stale.StaleReadRun;
 import io.holdfast.chaos.tries.TryRun;
 import io.holdfast.chaos.workload.Workload;
 import io.holdfast.client.errors.HoldfastException;
@@ -24,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -217,6 +220,34 @@ public final class Chaos implements Callable<Integer> {
         requireAtLeast(manner == null ? 10 : 1, "--clients", clients);
         HeapLoad load = manner == null ? HeapLoad.mixed(clients) : HeapLoad.of(manner, clients);
         return judged(new HeapRun(announced(seed), Duration.ofMinutes(minutes), load, xmx).run());
+    }
+
+    @Command(
+            description = "Isolates or suspends leaders, writes at their successors, and reads at the old leaders. "
+                    + "No read may be stale. Then plants bugs in the reads, which the tries must detect.",
+            mixinStandardHelpOptions = true)
+    int stale(
+            @Option(
+                            names = "--tries",
+                            defaultValue = "100",
+                            description = "Number of faults. Default: ${DEFAULT-VALUE}.")
+                    int tries)
+            throws IOException {
+        requireAtLeast(2, "--tries", tries);
+        StaleReadRun.Result result = StaleReadRun.run(tries, Optional.empty());
+        System.out.println(result);
+        if (!result.violations().isEmpty()) {
+            return judged(result.violations());
+        }
+        for (RoundBug bug : RoundBug.values()) {
+            StaleReadRun.Result planted = StaleReadRun.run(tries, Optional.of(bug));
+            System.out.println("with the bug " + bug + ": " + planted);
+            if (planted.violations().isEmpty()) {
+                System.err.println("The run proves nothing: it has missed this bug. Use more --tries.");
+                return Verdict.UNKNOWN.exitCode();
+            }
+        }
+        return Verdict.VALID.exitCode();
     }
 
     private void requireAtLeast(int least, String option, int number) {
