@@ -2,7 +2,10 @@
 package io.holdfast.bench;
 
 import io.holdfast.bench.compare.CompareCommand;
+import io.holdfast.bench.compare.IdleCommand;
+import io.holdfast.bench.compare.RestartsCommand;
 import io.holdfast.bench.entries.EntriesCommand;
+import io.holdfast.bench.entries.GrowthCommand;
 import java.time.Duration;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,6 +20,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         subcommands = {
             CompareCommand.class,
+            IdleCommand.class,
+            RestartsCommand.class,
+            GrowthCommand.class,
             ClosedLoopCommand.Adds.class,
             ClosedLoopCommand.Locks.class,
             ClosedLoopCommand.Dict.class,

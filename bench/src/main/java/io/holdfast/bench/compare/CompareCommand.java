@@ -4,10 +4,7 @@ package io.holdfast.bench.compare;
 import io.holdfast.bench.driver.Operation;
 import io.holdfast.cli.node.NodeLaunch;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,8 +27,12 @@ public final class CompareCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--peers", split = ",", paramLabel = "NAME", description = "The other systems.")
-    private Set<Product> peers = EnumSet.complementOf(EnumSet.of(Product.HOLDFAST));
+    @Option(
+            names = "--peers",
+            split = ",",
+            paramLabel = "NAME",
+            description = "The other systems. The names tls and auth select Holdfast with these features.")
+    private Set<Product> peers = EnumSet.range(Product.ZOOKEEPER, Product.JGROUPS);
 
     @Option(names = "--ops", split = ",", paramLabel = "NAME", description = "The operations.")
     private Set<Operation> operations = EnumSet.allOf(Operation.class);
@@ -64,13 +65,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
-        Path folder = Files.createDirectories(Path.of(
-                "bench/results",
-                "compare-"
-                        + Instant.now()
-                                .truncatedTo(ChronoUnit.SECONDS)
-                                .toString()
-                                .replace(":", "")));
+        Path folder = Layout.newResults("compare");
         NodeLaunch.prepare(System.err::println);
         Report report = new Report(folder);
         boolean isComplete = true;

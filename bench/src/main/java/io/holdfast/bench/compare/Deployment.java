@@ -71,6 +71,12 @@ final class Deployment implements AutoCloseable {
         Children.kill9(Objects.requireNonNull(nodes.remove(node)));
     }
 
+    /** Shuts a node down, and waits for its end. */
+    void stop(int node) throws InterruptedException {
+        signal(node, "TERM");
+        Objects.requireNonNull(nodes.remove(node)).waitFor();
+    }
+
     void signal(int node, String signal) {
         Children.signal(Objects.requireNonNull(nodes.get(node)), signal);
     }
@@ -81,6 +87,7 @@ final class Deployment implements AutoCloseable {
 
     DriverProcess client() {
         if (client == null) {
+            product.prepare(layout);
             client = new DriverProcess(product, layout);
         }
         return client;

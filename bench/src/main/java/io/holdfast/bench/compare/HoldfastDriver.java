@@ -5,18 +5,30 @@ import io.holdfast.bench.driver.Driver;
 import io.holdfast.bench.driver.DriverMain;
 import io.holdfast.bench.driver.Operation;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.HoldfastClientBuilder;
+import io.holdfast.client.TlsOptions;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.server.remote.TrialAccess;
+import io.holdfast.server.tls.TrialCertificates;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
-/** Driver of Holdfast. All callers share one client. */
+/** Driver of Holdfast. All callers share one client. It uses TLS if its working folder has certificates. */
 public final class HoldfastDriver implements Driver {
     private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
 
     private final HoldfastClient client;
 
     private HoldfastDriver(String addresses) {
-        client = HoldfastClient.connect(addresses);
+        HoldfastClientBuilder builder = HoldfastClient.builder().addresses(addresses);
+        TrialCertificates trial = new TrialCertificates(Path.of(HoldfastSetup.CERTIFICATES));
+        if (Files.exists(trial.ca())) {
+            builder.tls(TlsOptions.trusting(trial.ca())
+                    .withCertificate(trial.certificate(TrialAccess.USER), trial.key(TrialAccess.USER)));
+        }
+        client = builder.connect();
     }
 
     /** Serves a comparison. The argument contains the addresses of the nodes. */

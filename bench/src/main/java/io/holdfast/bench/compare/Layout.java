@@ -8,6 +8,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -27,6 +29,12 @@ record Layout(Path folder, List<Integer> ports) {
         return new Layout(
                 Files.createDirectories(folder).toAbsolutePath(),
                 Stream.generate(ClusterPorts::next).limit(3 * PORTS_PER_NODE).toList());
+    }
+
+    /** Creates the folder of a run below {@code bench/results}. */
+    static Path newResults(String benchmark) throws IOException {
+        String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
+        return Files.createDirectories(Path.of("bench/results", benchmark + "-" + time));
     }
 
     int port(int node, int number) {

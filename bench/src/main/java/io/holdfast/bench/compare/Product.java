@@ -2,8 +2,6 @@
 package io.holdfast.bench.compare;
 
 import io.holdfast.bench.driver.Operation;
-import io.holdfast.cli.node.NodeLaunch;
-import io.holdfast.server.config.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,18 +17,7 @@ enum Product {
     HOLDFAST("compare.HoldfastDriver", 3, "three nodes, synced") {
         @Override
         ProcessBuilder node(Layout at, int node) throws IOException {
-            Path config = at.folder().resolve("holdfast.yaml");
-            if (!Files.exists(config)) {
-                Files.writeString(
-                        config,
-                        "cluster: bench\nnodes:\n"
-                                + Layout.each(
-                                        "\n",
-                                        i -> "  n%d: {client: %s, raft: %s, http: %s, data: n%d}"
-                                                .formatted(
-                                                        i, at.address(i, 0), at.address(i, 1), at.address(i, 2), i)));
-            }
-            return new NodeLaunch(config, ConfigReader.read(config).requireMember("n" + node)).process();
+            return HoldfastSetup.node(at, node, false);
         }
 
         @Override
@@ -43,6 +30,35 @@ enum Product {
             return at.get(node, 2, "/metrics").lines().anyMatch(line -> line.matches("holdfast_leader\\b.* 1.0"));
         }
     },
+    TLS("compare.HoldfastDriver", 3, "Holdfast with mutual TLS for clients and between nodes") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            return HoldfastSetup.node(at, node, true);
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return HOLDFAST.isReady(at, node);
+        }
+    },
+
+    AUTH("compare.HoldfastDriver", 3, "Holdfast with mutual TLS, and a user whose rights are checked") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            return HoldfastSetup.node(at, node, true);
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return HOLDFAST.isReady(at, node);
+        }
+
+        @Override
+        void prepare(Layout at) {
+            HoldfastSetup.enableAuthentication(at);
+        }
+    },
+
     ZOOKEEPER("zookeeper.ZooKeeperDriver", 3, "three nodes, synced; a read is sync and get, without a quorum") {
         @Override
         ProcessBuilder node(Layout at, int node) throws IOException {
@@ -153,6 +169,14 @@ enum Product {
         return true;
     }
 
+    /** Prepares a new cluster for its first client. */
+    void prepare(Layout at) {}
+
+    /** Returns whether the product is Holdfast, with any settings. */
+    boolean isHoldfast() {
+        return this == HOLDFAST || this == TLS || this == AUTH;
+    }
+
     /** Returns whether a node is the leader. Always false unless the product {@link #hasFailover}. */
     boolean leads(Layout at, int node) {
         return false;
@@ -165,7 +189,7 @@ enum Product {
 
     boolean supports(Operation operation) {
         return switch (this) {
-            case HOLDFAST -> true;
+            case HOLDFAST, TLS, AUTH -> true;
             case ZOOKEEPER -> operation != Operation.BULK;
             case ETCD ->
                 !Set.of(Operation.SEMAPHORE, Operation.QUEUE, Operation.BULK, Operation.BARRIER)
@@ -197,7 +221,7 @@ enum Product {
     /** Returns the command of a JVM with the class path of this product. The working folder must be the checkout. */
     ProcessBuilder java(String... arguments) {
         Path bench = Path.of("bench").toAbsolutePath();
-        Path target = bench.resolve(this == HOLDFAST ? "target" : "peers/" + this + "/target");
+        Path target = bench.resolve(isHoldfast() ? "target" : "peers/" + this + "/target");
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-Xmx1g",

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -71,10 +70,8 @@ final class Report {
     }
 
     void addIdle(Product product, Usage usage, long millis) {
-        String shares = usage.own().stream()
-                .map(ticks -> String.format(Locale.ROOT, "%.1f", ticks * Usage.TICK_MICROS / millis / 10))
-                .collect(Collectors.joining(", "));
-        note(product + " without calls: nodes and client use " + shares + " % of a core");
+
+        note(product + " without calls: nodes and client use " + usage.percentages(millis) + " % of a core");
     }
 
     /** Adds links to the flame graphs of a load. */

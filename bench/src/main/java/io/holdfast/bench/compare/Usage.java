@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -95,5 +97,12 @@ record Usage(List<Long> own, long others, long all, long segments, long flushes,
     /** Returns the share of all processors that other programs have used, from 0 to 1. */
     double othersShare() {
         return (double) others / Math.max(1, all);
+    }
+
+    /** Returns the share of a core that each process has used in that time, in percent. */
+    String percentages(long millis) {
+        return own.stream()
+                .map(ticks -> String.format(Locale.ROOT, "%.1f", ticks * TICK_MICROS / millis / 10))
+                .collect(Collectors.joining(", "));
     }
 }
