@@ -4,6 +4,7 @@ package io.holdfast.bench.compare;
 import io.holdfast.bench.driver.Operation;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,12 +13,9 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
     private static final long IDLE_MILLIS = 10_000;
 
     void measure(Load load, long millis) throws IOException {
-        List<Sample> first = new ArrayList<>();
-        List<Sample> second = new ArrayList<>();
-        for (int i = 0; i < pairs; i++) {
-            first.add(ours.measure(load, millis));
-            second.add(theirs.measure(load, millis));
-        }
+        List<Pair> quietest = quietest(load, millis);
+        List<Sample> first = quietest.stream().map(Pair::first).toList();
+        List<Sample> second = quietest.stream().map(Pair::second).toList();
         report.add(ours.product, load, first);
         report.add(theirs.product, load, second);
         report.add(new Comparison(
@@ -28,6 +26,26 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
                 figures(load, second),
                 Math.max(others(first), others(second)),
                 isWarm));
+    }
+
+    private record Pair(Sample first, Sample second) {
+        double othersShare() {
+            return Math.max(first.usage().othersShare(), second.usage().othersShare());
+        }
+    }
+
+    /** Repeats the pairs that other programs have disturbed, up to a limit. Their rates do not affect the choice. */
+    private List<Pair> quietest(Load load, long millis) throws IOException {
+        List<Pair> all = new ArrayList<>();
+        for (int quiet = 0; quiet < pairs && all.size() < 3 * pairs; ) {
+            Pair pair = new Pair(ours.measure(load, millis), theirs.measure(load, millis));
+            all.add(pair);
+            quiet += pair.othersShare() <= Comparison.MAX_OTHERS ? 1 : 0;
+        }
+        return all.stream()
+                .sorted(Comparator.comparingDouble(Pair::othersShare))
+                .limit(pairs)
+                .toList();
     }
 
     private static List<Double> figures(Load load, List<Sample> samples) {

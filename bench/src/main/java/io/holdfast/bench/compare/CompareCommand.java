@@ -56,6 +56,9 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(names = "--window", paramLabel = "MILLIS", description = "The length of a window.")
     private long windowMillis = 2_000;
 
+    @Option(names = "--max-warmup", paramLabel = "SECONDS", description = "The longest warm-up of each system.")
+    private long warmUpSeconds = 180;
+
     @Option(names = "--profile", description = "Records flame graphs of Holdfast for each load.")
     private boolean isProfiled;
 
@@ -92,6 +95,7 @@ public final class CompareCommand implements Callable<Integer> {
         if (isQuick) {
             pairs = 2;
             windowMillis = 200;
+            warmUpSeconds = 0;
         }
     }
 
@@ -117,9 +121,9 @@ public final class CompareCommand implements Callable<Integer> {
         try (Deployment ours = new Deployment(Product.HOLDFAST, folder);
                 Deployment theirs = new Deployment(peer, folder)) {
             theirs.start();
-            boolean isWarm = WarmUp.run(theirs, loads, isQuick);
+            boolean isWarm = WarmUp.run(theirs, loads, warmUpSeconds);
             ours.start();
-            isWarm &= WarmUp.run(ours, loads, isQuick);
+            isWarm &= WarmUp.run(ours, loads, warmUpSeconds);
             measure(new Alternation(ours, theirs, pairs, isWarm, report), loads);
             return true;
         } catch (IOException e) {

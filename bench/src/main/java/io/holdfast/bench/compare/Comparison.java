@@ -20,7 +20,7 @@ record Comparison(
         List<Double> theirs,
         double othersShare,
         boolean isWarm) {
-    private static final double MAX_OTHERS = 0.10;
+    static final double MAX_OTHERS = 0.10;
 
     /** Returns the ratio of each pair, in ascending order. Above 1, Holdfast is faster. */
     List<Double> ratios() {

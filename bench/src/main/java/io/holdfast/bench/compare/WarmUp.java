@@ -10,18 +10,16 @@ import java.util.Locale;
 /** Runs all loads in turn, until the rates of three cycles agree within 5 %, and for at least 45 s. */
 final class WarmUp {
     private static final long MIN_SECONDS = 45;
-    private static final long MAX_SECONDS = 180;
+
     private static final long CYCLE_MILLIS = 6_000;
     private static final double AGREEMENT = 1.05;
 
     private WarmUp() {}
 
     /**
-     * Returns whether the rates have agreed within three minutes.
-     *
-     * @param isQuick whether to stop after one cycle
+     * Returns whether the rates have agreed in time. Runs at least one cycle.
      */
-    static boolean run(Deployment deployment, List<Load> loads, boolean isQuick) throws IOException {
+    static boolean run(Deployment deployment, List<Load> loads, long maxSeconds) throws IOException {
         List<Double> rates = new ArrayList<>();
         long seconds;
         do {
@@ -33,7 +31,7 @@ final class WarmUp {
                     deployment.product,
                     seconds,
                     rates.get(rates.size() - 1));
-        } while (!isQuick && !isWarm(seconds, rates) && seconds < MAX_SECONDS);
+        } while (!isWarm(seconds, rates) && seconds < maxSeconds);
         return isWarm(seconds, rates);
     }
 
