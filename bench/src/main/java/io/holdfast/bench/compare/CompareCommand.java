@@ -56,8 +56,11 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(names = "--window", paramLabel = "MILLIS", description = "The length of a window.")
     private long windowMillis = 2_000;
 
+    @Option(names = "--min-warmup", paramLabel = "SECONDS", description = "The shortest warm-up of each system.")
+    private long minWarmUpSeconds = 45;
+
     @Option(names = "--max-warmup", paramLabel = "SECONDS", description = "The longest warm-up of each system.")
-    private long warmUpSeconds = 180;
+    private long maxWarmUpSeconds = 180;
 
     @Option(names = "--profile", description = "Records flame graphs of Holdfast for each load.")
     private boolean isProfiled;
@@ -95,7 +98,7 @@ public final class CompareCommand implements Callable<Integer> {
         if (isQuick) {
             pairs = 2;
             windowMillis = 200;
-            warmUpSeconds = 0;
+            maxWarmUpSeconds = 0;
         }
     }
 
@@ -121,9 +124,9 @@ public final class CompareCommand implements Callable<Integer> {
         try (Deployment ours = new Deployment(Product.HOLDFAST, folder);
                 Deployment theirs = new Deployment(peer, folder)) {
             theirs.start();
-            boolean isWarm = WarmUp.run(theirs, loads, warmUpSeconds);
+            boolean isWarm = WarmUp.run(theirs, loads, minWarmUpSeconds, maxWarmUpSeconds);
             ours.start();
-            isWarm &= WarmUp.run(ours, loads, warmUpSeconds);
+            isWarm &= WarmUp.run(ours, loads, minWarmUpSeconds, maxWarmUpSeconds);
             measure(new Alternation(ours, theirs, pairs, isWarm, report), loads);
             return true;
         } catch (IOException e) {

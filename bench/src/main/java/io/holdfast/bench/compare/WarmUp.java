@@ -19,7 +19,7 @@ final class WarmUp {
     /**
      * Returns whether the rates have agreed in time. Runs at least one cycle.
      */
-    static boolean run(Deployment deployment, List<Load> loads, long maxSeconds) throws IOException {
+    static boolean run(Deployment deployment, List<Load> loads, long minSeconds, long maxSeconds) throws IOException {
         List<Double> rates = new ArrayList<>();
         long seconds;
         do {
@@ -31,7 +31,7 @@ final class WarmUp {
                     deployment.product,
                     seconds,
                     rates.get(rates.size() - 1));
-        } while (!isWarm(seconds, rates) && seconds < maxSeconds);
+        } while ((seconds < minSeconds || !isWarm(seconds, rates)) && seconds < maxSeconds);
         return isWarm(seconds, rates);
     }
 
