@@ -30,6 +30,7 @@ class ArchitectureTest {
             ROOT + ".tls",
             ROOT + ".access",
             ROOT + ".http",
+            ROOT + ".remote",
             ROOT + ".transport",
             ROOT + ".raft",
             ROOT + ".backup",
@@ -39,8 +40,7 @@ class ArchitectureTest {
             ROOT + ".admin",
             ROOT + ".health",
             ROOT + ".console",
-            ROOT + ".node",
-            ROOT + ".remote");
+            ROOT + ".node");
 
     /** The production classes of this module. */
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.discovery;
 
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.remote.ReconnectingChannel;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.tls.TlsContext;
 import java.util.HashMap;
@@ -12,7 +14,7 @@ import java.util.Optional;
 
 /** Channels to the client ports of other nodes, one for each name. Safe for any thread. */
 final class PeerChannels implements AutoCloseable {
-    private record Open(Endpoint address, ManagedChannel channel) {}
+    private record Open(Endpoint address, ReconnectingChannel channel) {}
 
     private final Map<String, Open> channels = new HashMap<>();
     private final Optional<PortTls> tls;
@@ -23,25 +25,31 @@ final class PeerChannels implements AutoCloseable {
     }
 
     /** Returns a channel that connects without a back-off. Its calls fail if these channels are closed. */
-    synchronized ManagedChannel to(String node, Endpoint address) {
+    synchronized Channel to(String node, Endpoint address) {
         Optional<TlsContext> context = tls.map(PortTls::context);
         Open open = channels.get(node);
         if (open == null || !open.address().equals(address)) {
             if (open != null) {
-                open.channel().shutdownNow();
+                open.channel().close();
             }
-            NettyChannelBuilder channel = NettyChannelBuilder.forAddress(address.host(), address.port());
-            context.ifPresentOrElse(secure -> channel.sslContext(secure.forChannel()), channel::usePlaintext);
-            open = new Open(address, channel.build());
+            open = new Open(address, new ReconnectingChannel(() -> connect(address, context)));
             channels.put(node, open);
         }
-        open.channel().resetConnectBackoff();
-        return closed ? open.channel().shutdownNow() : open.channel();
+        if (closed) {
+            open.channel().close();
+        }
+        return open.channel();
+    }
+
+    private static ManagedChannel connect(Endpoint address, Optional<TlsContext> context) {
+        NettyChannelBuilder channel = NettyChannelBuilder.forAddress(address.host(), address.port());
+        context.ifPresentOrElse(secure -> channel.sslContext(secure.forChannel()), channel::usePlaintext);
+        return channel.build();
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        channels.values().forEach(open -> open.channel().shutdownNow());
+        channels.values().forEach(open -> open.channel().close());
     }
 }

@@ -6,7 +6,7 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.holdfast.protocol.v1.AdminGrpc;
@@ -85,7 +85,7 @@ public final class PeerDiscovery implements AutoCloseable {
         return others;
     }
 
-    private ManagedChannel channel(String node, Endpoint advertised) {
+    private Channel channel(String node, Endpoint advertised) {
         return channels.to(
                 node,
                 config.routeTo(node).map(AdvertisedAddresses.Route::client).orElse(advertised));

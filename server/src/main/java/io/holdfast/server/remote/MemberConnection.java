@@ -2,7 +2,6 @@
 package io.holdfast.server.remote;
 
 import com.google.common.util.concurrent.ListenableFuture;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.holdfast.protocol.v1.AdminGrpc;
@@ -31,7 +30,7 @@ public final class MemberConnection implements AutoCloseable {
     private static final Duration READ_PATIENCE = Duration.ofSeconds(5);
 
     private final Endpoint address;
-    private final ManagedChannel channel;
+    private final ReconnectingChannel channel;
     private final Optional<TlsContext> tls;
     private volatile String name;
 
@@ -40,7 +39,7 @@ public final class MemberConnection implements AutoCloseable {
         this.name = name;
         this.tls = tls;
         this.address = address;
-        this.channel = login.channel(address, tls).build();
+        this.channel = new ReconnectingChannel(() -> login.channel(address, tls).build());
     }
 
     public Endpoint address() {
@@ -60,8 +59,7 @@ public final class MemberConnection implements AutoCloseable {
     }
 
     ListenableFuture<NodeStatus> statusLater(Duration patience) {
-        // connects at once, without the back-off of gRPC after earlier failures
-        channel.resetConnectBackoff();
+
         tls.ifPresent(TlsContext::refresh);
         return AdminGrpc.newFutureStub(channel)
                 .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
@@ -135,6 +133,6 @@ public final class MemberConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        channel.close();
     }
 }

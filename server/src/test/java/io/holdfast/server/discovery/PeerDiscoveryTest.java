@@ -33,11 +33,12 @@ class PeerDiscoveryTest {
     private Path folder;
 
     private final List<Server> servers = new ArrayList<>();
+    private Configs configs;
     private PeerDiscovery peers;
 
     @BeforeEach
     void start() throws IOException {
-        Configs configs = Configs.of("votes", folder, 6);
+        configs = Configs.of("votes", folder, 6);
         answer(configs, "n2", true);
         answer(configs, "n3", true);
         answer(configs, "n4", false);
@@ -96,5 +97,14 @@ class PeerDiscoveryTest {
     void grant_afterTheDeadline_isFalse() {
         assertThat(peers.requestPreVotes(List.of("n5"), PreVoteRequest.getDefaultInstance(), 1, Duration.ofMillis(50)))
                 .isFalse();
+    }
+
+    @Test
+    void firstRequest_afterTheNodeHasStarted_reachesIt() throws IOException {
+        assertThat(grant(1, "n6")).isFalse();
+
+        answer(configs, "n6", true);
+
+        assertThat(grant(1, "n6")).isTrue();
     }
 }
