@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -71,6 +72,8 @@ public final class FakeCluster implements AutoCloseable {
      * Enables the last command in Welcome, and streams for keep-alives. Older servers support neither.
      */
     public volatile boolean current = true;
+    /** Number of further stale reads that the nodes refuse because they are busy. */
+    public final AtomicLong staleReadsToRefuse = new AtomicLong();
     /** Sequence numbers whose outcomes a client has requested again. */
     final List<Long> recalled = new CopyOnWriteArrayList<>();
 
@@ -84,6 +87,7 @@ public final class FakeCluster implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Long, Session> sessions = new HashMap<>();
     private final FakeObjects objects = new FakeObjects(this);
+    private int hidden = -1;
     private int leader;
     private long lastSession;
     private long lastCursor;
@@ -112,6 +116,11 @@ public final class FakeCluster implements AutoCloseable {
 
     public void lead(int node) {
         locked(() -> leader = node);
+    }
+
+    /** Omits a node from the lists of members, as if it had joined later. */
+    void hide(int node) {
+        locked(() -> hidden = node);
     }
 
     public void kill(int node) {
@@ -360,6 +369,7 @@ public final class FakeCluster implements AutoCloseable {
 
     private List<Member> members() {
         return nodes.stream()
+                .filter(node -> node.index != hidden)
                 .map(node -> Member.newBuilder()
                         .setNode("n" + node.index)
                         .setAddress(node.address())
@@ -588,6 +598,12 @@ public final class FakeCluster implements AutoCloseable {
         private final class Reads extends AdminGrpc.AdminImplBase {
             @Override
             public void staleRead(StaleReadRequest request, StreamObserver<StaleReadAnswer> out) {
+                if (staleReadsToRefuse.getAndDecrement() > 0) {
+                    out.onError(Status.RESOURCE_EXHAUSTED
+                            .withDescription("too many stale reads")
+                            .asRuntimeException());
+                    return;
+                }
                 locked(() -> out.onNext(StaleReadAnswer.newBuilder()
                         .setAnswer(behind ? refused(RefusalCode.NO_SUCH_OBJECT) : objects.answer(request.getQuery()))
                         .setAgeNanos(5_000_000)

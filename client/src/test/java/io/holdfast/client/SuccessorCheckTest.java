@@ -48,6 +48,24 @@ class SuccessorCheckTest {
     }
 
     @Test
+    void silentLeader_isLeft_afterTheFirstHintOfAFollower() throws InterruptedException {
+        try (FakeCluster cluster = new FakeCluster(3)) {
+            cluster.hide(2);
+            try (HoldfastClient client = connect(cluster)) {
+                int hellos = freezeLeader(cluster, client);
+                cluster.lead(2);
+
+                now.set(SUSPICIOUS_NANOS);
+
+                client.value("counter", Typecode.INT64, 0L);
+                assertThat(cluster.hellos() - hellos)
+                        .as("one for the follower, one for the successor")
+                        .isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
     void silentLeader_keepsItsConnections_whileTheOthersFollowIt() throws InterruptedException {
         try (FakeCluster cluster = new FakeCluster(3);
                 HoldfastClient client = connect(cluster)) {

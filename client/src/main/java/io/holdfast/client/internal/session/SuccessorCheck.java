@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,53 +74,59 @@ final class SuccessorCheck {
         }
     }
 
-    /** @param successor the address of the new leader; empty if the node has reported none */
-    private void answered(Connection from, String successor) {
+    /**
+     * Passes the first event of a check to the session thread. Each event takes one task, so that the end of the stream
+     * cannot overtake the answer.
+     *
+     * @param successor returns the address of the new leader; empty if the node has reported none
+     */
+    private void answered(Connection from, Supplier<String> successor) {
         keeper.later(
                 () -> {
                     if (from == attempt) {
+                        String address = successor.get();
                         end();
-                        if (!successor.isEmpty()) {
-                            keeper.search().moveTo(successor);
+                        if (!address.isEmpty()) {
+                            keeper.search().moveTo(address);
                         }
                     }
                 },
                 0);
     }
 
+    /** Returns the address of the leader in a hint; empty unless it has replaced a leader that is still silent. */
+    private String successorIn(NotLeader hint, Connection from) {
+        boolean isNew = !hint.getLeader().equals(leader) && !keeper.cluster().isOther(hint.getCluster());
+        Connection current = keeper.search().welcomed();
+        boolean isSilent = current != null && current.lastMessageAt() - from.helloAt() < 0;
+        return isNew && isSilent ? hint.getLeaderAddress() : "";
+    }
+
     /** Receives the first frame of a check, on the thread of the transport. */
     private final class Answers implements Connection.Events {
         @Override
         public void welcome(Connection from, Welcome welcome) {
-            answered(from, from.address());
+            answered(from, from::address);
         }
 
         @Override
         public void notLeader(Connection from, NotLeader hint) {
-            keeper.later(
-                    () -> {
-                        boolean isNew = !hint.getLeader().equals(leader)
-                                && !keeper.cluster().isOther(hint.getCluster());
-                        Connection current = keeper.search().welcomed();
-                        boolean isSilent = current != null && current.lastMessageAt() - from.helloAt() < 0;
-                        answered(from, isNew && isSilent ? hint.getLeaderAddress() : "");
-                    },
-                    0);
+            answered(from, () -> successorIn(hint, from));
         }
 
         @Override
         public void sessionEnded(Connection from, SessionEnded.Reason reason) {
-            answered(from, from.address());
+            answered(from, from::address);
         }
 
         @Override
         public void refused(Connection from, StreamRefused refused) {
-            answered(from, "");
+            answered(from, () -> "");
         }
 
         @Override
         public void broken(Connection from, Status status) {
-            answered(from, "");
+            answered(from, () -> "");
         }
 
         @Override
