@@ -24,15 +24,19 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes stale reads. It asks the known nodes in turn, until one answers that knows the object and its own staleness.
+ * If a node has reached its limit of stale reads, and no other node answers, it asks again for up to 2 s.
  */
 public final class StaleReads implements AutoCloseable {
     private static final long MOST_MILLIS = 2_000;
+    private static final long MOST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Channels channels;
     private final SessionKeeper keeper;
@@ -49,6 +53,13 @@ public final class StaleReads implements AutoCloseable {
         }
     }
 
+    /** Results of the nodes that have not answered in one round. */
+    private static final class Failures {
+        final Set<String> clusters = new LinkedHashSet<>();
+        final List<String> reasons = new ArrayList<>();
+        boolean hasBusyNode;
+    }
+
     /**
      * Creates the stale reads of a client.
      *
@@ -60,40 +71,70 @@ public final class StaleReads implements AutoCloseable {
     }
 
     <T extends @Nullable Object> StaleAnswer<T> query(TypedQuery<T> query) {
-        StaleReadRequest request =
-                StaleReadRequest.newBuilder().setQuery(query.query()).build();
-        List<String> nodes = keeper.addresses();
-        Set<String> clusters = new LinkedHashSet<>();
-        int first = turn.getAndIncrement();
-        List<String> seen = new ArrayList<>();
-        for (int i = 0; i < nodes.size(); i++) {
-            String address = nodes.get(Math.floorMod(first + i, nodes.size()));
-            Node node;
-            try {
-                node = node(address);
-            } catch (IllegalArgumentException e) {
-                seen.add(address + ": " + e.getMessage());
-                continue;
-            }
-            long begun = System.nanoTime();
-            try {
-                StaleReadAnswer read = answer(node, request);
-                clusters.add(read.getCluster());
-                String why = rejectionReason(read);
-                if (why.isEmpty()) {
-                    return new StaleAnswer<>(
-                            query.reader().apply(new Completion.QueryAnswer(read.getAnswer()).answer()),
-                            Duration.ofNanos(read.getAgeNanos()),
-                            read.getAppliedIndex());
+        StaleReadAnswer read =
+                read(StaleReadRequest.newBuilder().setQuery(query.query()).build());
+        return new StaleAnswer<>(
+                query.reader().apply(new Completion.QueryAnswer(read.getAnswer()).answer()),
+                Duration.ofNanos(read.getAgeNanos()),
+                read.getAppliedIndex());
+    }
+
+    private StaleReadAnswer read(StaleReadRequest request) {
+        long begun = System.nanoTime();
+        while (true) {
+            List<String> nodes = keeper.addresses();
+            Failures failures = new Failures();
+            int first = turn.getAndIncrement();
+            for (int i = 0; i < nodes.size(); i++) {
+                StaleReadAnswer read = readAt(nodes.get(Math.floorMod(first + i, nodes.size())), request, failures);
+                if (read != null) {
+                    return read;
                 }
-                seen.add(address + ": " + why);
-            } catch (StatusRuntimeException e) {
-                seen.add(address + ": " + node.failure(channels, e.getStatus()) + " ("
-                        + Timeouts.words(System.nanoTime() - begun) + ")");
+            }
+            if (!failures.hasBusyNode || System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS)) {
+                throw keeper.cluster().unread(failures.clusters, String.join("; ", failures.reasons));
+            }
+            pause();
+        }
+    }
+
+    /** Returns the answer of a node. Returns null if it has no usable one, and records the reason. */
+    private @Nullable StaleReadAnswer readAt(String address, StaleReadRequest request, Failures failures) {
+        Node node;
+        try {
+            node = node(address);
+        } catch (IllegalArgumentException e) {
+            failures.reasons.add(address + ": " + e.getMessage());
+            return null;
+        }
+        long begun = System.nanoTime();
+        try {
+            StaleReadAnswer read = answer(node, request);
+            String why = rejectionReason(read);
+            if (why.isEmpty()) {
+                return read;
+            }
+            failures.clusters.add(read.getCluster());
+            failures.reasons.add(address + ": " + why);
+        } catch (StatusRuntimeException e) {
+            failures.reasons.add(address + ": " + node.failure(channels, e.getStatus()) + " ("
+                    + Timeouts.words(System.nanoTime() - begun) + ")");
+            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                failures.hasBusyNode = true;
+            } else {
                 forget(address);
             }
         }
-        throw keeper.cluster().unread(clusters, String.join("; ", seen));
+        return null;
+    }
+
+    /** Waits for a random time, so that refused callers do not return together. Keeps the interrupt status. */
+    private static void pause() {
+        boolean interrupted = Thread.interrupted();
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MOST_PAUSE_NANOS));
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Waits for the answer. An interrupt does not end the wait, and the interrupt status is kept. */

@@ -64,6 +64,31 @@ class StaleReadsTest {
     }
 
     @Test
+    void busyNodes_areAskedAgain() {
+        try (cluster;
+                client) {
+            event.set();
+            requireAnswers();
+
+            cluster.staleReadsToRefuse.set(2 * NODES);
+
+            requireAnswers();
+        }
+    }
+
+    @Test
+    void nodesThatStayBusy_failTheRead() {
+        try (cluster;
+                client) {
+            cluster.staleReadsToRefuse.set(Long.MAX_VALUE);
+
+            assertThatThrownBy(event::isSetStale)
+                    .isInstanceOf(ClusterUnavailableException.class)
+                    .hasMessageContaining("too many stale reads");
+        }
+    }
+
+    @Test
     void interruptedThread_getsItsAnswer_andKeepsItsStatus() {
         try (cluster;
                 client) {
