@@ -41,7 +41,7 @@ final class SnapshotSchedule {
      * False until the first ordinary snapshot. A restart from a local one resets the counts, and must not postpone the
      * purge for ever.
      */
-    private boolean hasPurged;
+    private volatile boolean hasPurged;
 
     /** State and log of which the schedule takes snapshots. */
     interface Subject {
@@ -81,8 +81,7 @@ final class SnapshotSchedule {
         boolean postponed = subject.isLogNeeded() && subject.logBytes() < POSTPONED_LOG_BYTES;
         if ((isDue(now) || (byWork && !hasPurged)) && !postponed) {
             lastAt = now;
-            hasPurged = true;
-            begin(subject::takeSnapshot, now);
+            begin(() -> subject.takeSnapshot().thenRun(() -> hasPurged = true), now);
         } else if (byWork) {
             begin(subject::takeLocalSnapshot, now);
         }
@@ -95,10 +94,10 @@ final class SnapshotSchedule {
         return bySize || byTime;
     }
 
-    private void begin(Supplier<CompletableFuture<Long>> snapshot, long now) {
+    private void begin(Supplier<CompletableFuture<?>> snapshot, long now) {
         running.set(true);
         attemptAt = now;
-        CompletableFuture<Long> unused = snapshot.get().whenComplete((index, failure) -> {
+        CompletableFuture<?> unused = snapshot.get().whenComplete((result, failure) -> {
             failed = failure != null;
             running.set(false);
             if (failure != null) {

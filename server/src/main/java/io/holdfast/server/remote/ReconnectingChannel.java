@@ -29,8 +29,9 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
     @Override
     public synchronized <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
         if (!current.isShutdown() && current.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            current.shutdown(); // calls that have begun keep their own errors
+            ManagedChannel failed = current;
             current = factory.get();
+            failed.shutdown(); // calls that have begun keep their own errors
         }
         return current.newCall(method, options);
     }

@@ -165,4 +165,18 @@ class SnapshotScheduleTest {
         schedule.tick();
         assertThat(node.taken).isEqualTo(2);
     }
+
+    @Test
+    void firstPurge_thatHasFailed_isRepeated() {
+        node.snapshot.completeExceptionally(new IllegalStateException("the disk is full"));
+        node.applyNanos = Long.MAX_VALUE;
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            now += TimeUnit.SECONDS.toNanos(10);
+            schedule.tick();
+        }
+
+        assertThat(node.taken).isEqualTo(2);
+        assertThat(node.takenLocally).isZero();
+    }
 }
