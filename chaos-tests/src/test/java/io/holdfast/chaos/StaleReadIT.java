@@ -20,7 +20,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StaleReadIT {
     @Test
     void deposedLeaders_returnNoStaleValue() throws IOException {
-        assertThat(StaleReadRun.run(6, Optional.empty()).violations()).isEmpty();
+        StaleReadRun.Result result = StaleReadRun.run(6, Optional.empty());
+
+        assertThat(result.violations()).isEmpty();
+        assertThat(result.exposed())
+                .as("reads that were sent to a deposed leader")
+                .isPositive();
     }
 
     @ParameterizedTest

@@ -21,7 +21,8 @@ import java.util.Optional;
 
 /**
  * Creates the configuration of a test cluster. It is that of a real cluster, as in {@code conf/holdfast.yaml}, so that
- * tests see the behaviour that users get. Only the disk may be fuller, because disks of build machines often are.
+ * tests see the behaviour that users get. The disk may be fuller, because disks of build machines often are. The nodes
+ * write no local snapshots, which only shorten a restart.
  */
 final class TestConfig {
     private static final String HOST = "127.0.0.1";

@@ -11,7 +11,10 @@ import io.holdfast.client.HoldfastClient;
 import java.time.Duration;
 import java.util.List;
 
-/** Three node processes as they are by default, with a heap of 512 MiB, and a bystander. */
+/**
+ * Three node processes as they are by default, with a heap of 512 MiB, and a bystander. The nodes write no local
+ * snapshots, so that a restart applies the entries of a test again.
+ */
 final class DefaultCluster implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
@@ -29,7 +32,8 @@ final class DefaultCluster implements AutoCloseable {
     }
 
     static DefaultCluster start(ClusterPlan plan) {
-        ProcessCluster processes = ProcessCluster.start(Sizes.of(plan.shortLived(), plan));
+        ProcessCluster processes =
+                ProcessCluster.start(Sizes.of(plan.shortLived(), plan).withSettings("snapshots: {apply-time: 24h}\n"));
         processes.keepFolder(true); // shows why a test failed
         try {
             return new DefaultCluster(processes);

@@ -25,13 +25,16 @@ import io.holdfast.client.value.Typecode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests errors in the sending thread, before and after a message was sent. */
+/** Tests errors in the sending thread, before and after a message was sent, and the hand-over to the transport. */
 @Timeout(60)
 class SendingFaultsTest {
     private static final int THREADS = 8;
@@ -41,6 +44,7 @@ class SendingFaultsTest {
 
     private final AtomicInteger messages = new AtomicInteger();
     private final AtomicInteger faults = new AtomicInteger();
+    private volatile Executor transport = Runnable::run;
 
     /** A network in which sending sometimes fails. */
     private final class Faulty implements Channels {
@@ -49,6 +53,11 @@ class SendingFaultsTest {
         @Override
         public ManagedChannel open(String address, ConnectProgress progress) {
             return new FaultyChannel(channels.open(address, progress));
+        }
+
+        @Override
+        public void afterSending(Runnable task) {
+            transport.execute(task);
         }
 
         @Override
@@ -160,5 +169,34 @@ class SendingFaultsTest {
 
     private static SharedValue<Long> counter(CommandExecutor executor) {
         return RemoteValue.open(new ObjectOpener(executor, "counter"), Typecode.INT64, 0L);
+    }
+
+    @Test
+    void manyRequestsInFlight_areSentByTheTransport() throws Exception {
+        Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        try (FakeCluster cluster = new FakeCluster(1);
+                Callbacks callbacks = new Callbacks("test", null, null);
+                Channels channels = new Faulty();
+                SessionKeeper keeper =
+                        new SessionKeeper(options(cluster), channels, new SessionStateNotifier(callbacks))) {
+            keeper.start();
+            SharedValue<Long> counter =
+                    counter(new CommandExecutor(keeper, callbacks, new StaleReads(channels, keeper)));
+            cluster.mute();
+            transport = tasks::add;
+
+            int calls = cluster.received.size();
+            for (; tasks.isEmpty() && calls < FAULTS / 2; calls++) {
+                assertThat(counter.addAndGetAsync(1L)).isNotDone();
+            }
+            assertThat(counter.addAndGetAsync(1L)).isNotDone();
+            int all = calls + 1;
+
+            assertThat(tasks).as("one turn for both requests").hasSize(1);
+            assertThat(cluster.received).hasSizeLessThan(all - 1);
+            transport = Runnable::run;
+            tasks.remove().run();
+            cluster.await(() -> cluster.received.size() == all);
+        }
     }
 }
