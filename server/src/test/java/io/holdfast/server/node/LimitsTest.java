@@ -137,7 +137,10 @@ class LimitsTest {
     }
 
     @Test
-    void hash_ofAnEntryWithoutARequest_failsAtOnce() {
+    void hash_ofAnEntryWithoutARequest_failsAtOnce() throws Exception {
+        connect().open();
+        eventually("entry 1 is applied", PATIENCE, () -> cluster.status("n1").getAppliedIndex() >= 1);
+
         assertThatThrownBy(() -> cluster.admin("n1")
                         .getStateHash(StateHashTicket.newBuilder().setIndex(1).build()))
                 .hasMessageContaining("no hash of its state at the entry 1; request another hash");
