@@ -53,11 +53,12 @@ class SuccessorCheckTest {
             cluster.hide(2);
             try (HoldfastClient client = connect(cluster)) {
                 int hellos = freezeLeader(cluster, client);
+                long keepAlives = cluster.keepAlivesOnStreams();
                 cluster.lead(2);
 
                 now.set(SUSPICIOUS_NANOS);
 
-                client.value("counter", Typecode.INT64, 0L);
+                cluster.await(() -> cluster.keepAlivesOnStreams() > keepAlives); // only the successor counts them
                 assertThat(cluster.hellos() - hellos)
                         .as("one for the follower, one for the successor")
                         .isEqualTo(2);
