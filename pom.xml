@@ -128,6 +128,10 @@
     <!-- Most tests end before the second JIT compiler has saved the time that it takes. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
 
+    <!-- The first tier of tests, as JUnit's tag expressions; docs/testing.md explains the tiers. -->
+    <unit.tags>!(cluster | nightly)</unit.tags>
+    <it.tags>smoke</it.tags>
+
     <!-- Phases that the profile 'quick' sets to none; a plugin bound to none is not even downloaded. -->
     <enforcer.phase>validate</enforcer.phase>
 
@@ -524,6 +528,7 @@
             <includes>
               <include>**/*Test.java</include>
             </includes>
+            <groups>${unit.tags}</groups>
             <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
@@ -541,6 +546,7 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
+            <groups>${it.tags}</groups>
             <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
@@ -665,6 +671,49 @@
   </build>
 
   <profiles>
+    <!-- mvn -Pcluster verify: the second tier of tests, without the first. -->
+    <profile>
+      <id>cluster</id>
+      <properties>
+        <unit.tags>cluster</unit.tags>
+        <it.tags>!(smoke | nightly)</it.tags>
+      </properties>
+    </profile>
+
+    <!-- mvn -Pnightly verify: the third tier of tests, without the others. -->
+    <profile>
+      <id>nightly</id>
+      <properties>
+        <unit.tags>nightly</unit.tags>
+        <it.tags>nightly</it.tags>
+        <test.jit/>
+      </properties>
+    </profile>
+
+    <!-- A test that -Dtest or -Dit.test names runs, whatever its tier. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.tags>any() | none()</unit.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.tags>any() | none()</it.tags>
+      </properties>
+    </profile>
+
     <!-- The drivers of other systems, each with its own class path. `bin/holdfast bench` builds them. -->
     <profile>
       <id>peers</id>

@@ -16,9 +16,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The tests of package bounds use smaller sizes in `mvn verify` than in `mvn -Pnightly verify`. -->
+    <!-- A test of package bounds that is named without -Pnightly uses smaller sizes. -->
     <bounds.sizes>small</bounds.sizes>
-    <bounds.left-out>nightly</bounds.left-out>
   </properties>
 
   <dependencies>
@@ -96,7 +95,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${bounds.left-out}</excludedGroups>
           <systemPropertyVariables>
             <holdfast.sizes>${bounds.sizes}</holdfast.sizes>
           </systemPropertyVariables>
@@ -106,13 +104,10 @@
   </build>
 
   <profiles>
-    <!-- mvn -Pnightly verify: the full sizes, and tests that take minutes. -->
     <profile>
       <id>nightly</id>
       <properties>
         <bounds.sizes>full</bounds.sizes>
-        <bounds.left-out/>
-        <test.jit/>
       </properties>
     </profile>
   </profiles>

@@ -17,6 +17,8 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the test of the upgrade builds the last release
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -29,3 +31,15 @@ jobs:
         with:
           name: test-reports
           path: '**/target/*-reports/'
+
+  jdk-25:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B verify

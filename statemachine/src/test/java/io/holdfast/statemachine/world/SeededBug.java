@@ -67,8 +67,13 @@ record SeededBug(String name, Set<Invariant> convictedBy, Class<?> world, String
         }
     }
 
-    private String source() throws IOException {
-        String source = Files.readString(SOURCES.resolve(file));
+    String original() throws IOException {
+        return Files.readString(SOURCES.resolve(file));
+    }
+
+    /** Returns the source file with the bug. Fails unless each text occurs exactly once. */
+    String source() throws IOException {
+        String source = original();
         for (Replacement replacement : replacements) {
             source = replaced(source, replacement);
         }

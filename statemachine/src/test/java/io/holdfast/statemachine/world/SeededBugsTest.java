@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.world;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -9,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -18,17 +22,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tests that worlds detect bugs. For each {@link SeededBug}, one of the seeds must violate an invariant of the bug.
- * Most bugs need no more seeds than a default run of {@link WorldTest} has. A bug that needs a rare combination of
- * events may take up to five times as many. {@link KnownSeeds} has the seed to try first.
+ * Most bugs need no more seeds than {@link WorldTest} and {@link MoreWorldsIT} have. A bug that needs a rare
+ * combination of events may take up to five times as many. {@link KnownSeeds} has the seed to try first.
  *
  * <p>Bugs run in parallel, as {@code junit-platform.properties} defines. Each has a folder, a class loader and worlds
  * of its own. {@code -Dbug=N} runs only the bugs whose names contain N.
  */
 class SeededBugsTest {
-    private static final int SEEDS = 5 * WorldTest.SEEDS;
-
-    @TempDir
-    private Path folder;
+    private static final int SEEDS = 1_000;
 
     static Stream<SeededBug> bugs() {
         return Stream.of(
@@ -58,13 +59,20 @@ class SeededBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    void bug_matchesItsSource(SeededBug bug) throws IOException {
+        assertThat(bug.source()).isNotEqualTo(bug.original());
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("bugs")
     @Execution(ExecutionMode.CONCURRENT)
-    void worlds_convict(SeededBug bug) throws ReflectiveOperationException {
+    void worlds_convict(SeededBug bug, @TempDir Path folder) throws ReflectiveOperationException {
         Class<?> world = bug.load(folder).loadClass(bug.world().getName());
         Method violated = world.getMethod("violated", long.class, int.class);
         Set<Invariant> seen = EnumSet.noneOf(Invariant.class);
         for (long seed : KnownSeeds.inOrder(bug.name(), SEEDS).toArray()) {
-            String invariant = (String) violated.invoke(null, seed, WorldTest.STEPS);
+            String invariant = (String) violated.invoke(null, seed, Worlds.STEPS);
             if (!invariant.isEmpty()) {
                 seen.add(Invariant.valueOf(invariant));
             }

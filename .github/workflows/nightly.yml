@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs the third tier of tests: seeded bugs, red gates, bounds, fuzzing and long worlds (docs/testing.md).
+name: nightly
+
+on:
+  schedule:
+    - cron: '23 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  nightly:
+    runs-on: ubuntu-latest
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: .ci/install cc=gcc ip=iproute2
+      # Without root, the tests with network namespaces are skipped.
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" mvn -B -Pnightly verify
+      - name: Keep the reports of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: '**/target/*-reports/'
