@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Shortcut in the rounds that confirm reads (ADR 41). A {@link StaleReadRun} must detect each. */
+/** Shortcut in the rounds that confirm reads. A {@link StaleReadRun} must detect each. */
 public enum RoundBug {
     /** The leader needs no reply. */
     NO_MAJORITY("voters.size() / 2 + 1", "1"),

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * and a busy one appends few large entries. One thread appends, so the log has the requests in the order in which they
  * were added.
  *
- * <p>A batch that only reads needs no entry (ADR 41). It is alone in flight, so its queries keep their order with
- * commands.
+ * <p>A batch that only reads needs no entry ({@code docs/design/reads.md}). It is alone in flight, so its queries keep
+ * their order with commands.
  */
 final class Batcher implements AutoCloseable {
     /** Maximum of requests in one entry: about as many small commands as the budget of an entry allows. */

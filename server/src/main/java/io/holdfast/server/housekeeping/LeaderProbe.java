@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * symptoms, so a follower stands for election only if a majority considers the leader dead at the same time. If the
  * leader responds, but sends no heartbeat, the election timeout applies.
  *
- * <p>A leader also counts as dead if it reports that it has stepped down, as it does after a long pause (ADR 42). A
- * leader that has left a probe unanswered counts as dead after the mean election timeout (ADR 46). Ratis alone would
+ * <p>A leader also counts as dead if it reports that it has stepped down, as it does after a long pause. A
+ * leader that has left a probe unanswered counts as dead after the mean election timeout. Ratis alone would
  * take up to twice its timeout.
  *
  * <p>Two candidates would split the votes. So a node grants its pre-vote only to a better candidate: one with a newer

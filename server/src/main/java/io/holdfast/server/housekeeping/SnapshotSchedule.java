@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * the entries that it needs next. It would have to receive another snapshot and, under a steady load, would never catch
  * up. So snapshots are postponed meanwhile, unless the log becomes too large.
  *
- * <p>Between these snapshots, a busy node writes local ones. They only shorten its restart, and purge no log (ADR 45).
+ * <p>Between these snapshots, a busy node writes local ones. They only shorten its restart, and purge no log.
  */
 final class SnapshotSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Recovers a node that lacks the restored state of a new cluster, or whose log had a gap at its end ({@code
- * docs/adr/0029-what-a-power-loss-leaves.md}). It finds the entry that the log must reach, and waits until the leader
+ * docs/design/recovery.md}). It finds the entry that the log must reach, and waits until the leader
  * has sent it. Until then the node receives entries, but does not stand for election, and votes only for logs that
  * reach that entry.
  */

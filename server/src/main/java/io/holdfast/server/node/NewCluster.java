@@ -25,7 +25,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 
 /**
  * Prepares the data folder of a stopped node, so that it forms a new cluster with an earlier state ({@code
- * docs/adr/0037-a-restored-cluster-starts-from-one-node.md}). The other nodes start with empty folders.
+ * docs/design/recovery.md}). The other nodes start with empty folders.
  *
  * <p>The state moves through three folders by atomic renames: it is built, it is staged while the identity changes,
  * and then it is the {@link Seed}. So both operations can be repeated after a crash.

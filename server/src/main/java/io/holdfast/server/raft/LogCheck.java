@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks the Raft log of a node before Ratis opens it, and repairs its end after a crash ({@code
- * docs/adr/0029-what-a-power-loss-leaves.md}).
+ * docs/design/recovery.md}).
  *
  * <p>Raft allows a node to lose only entries that it has not acknowledged. Ratis checks the entries that it finds, but
  * not whether entries are missing: it would start with an empty log, and vote. This class refuses a log that lacks

@@ -25,7 +25,7 @@ final class RaftSettings {
     static RaftProperties of(NodeConfig config, Path storage) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
-        // The default, gRPC, takes more threads and more processor time for each entry (ADR 40).
+        // The default, gRPC, takes more threads and more processor time for each entry.
         RaftConfigKeys.Rpc.setType(properties, new SocketRpc());
         elections(properties, config.raft());
         log(properties, config.raft());

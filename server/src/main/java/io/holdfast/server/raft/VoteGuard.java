@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restricts the votes of a node whose log had a gap at its end, and makes every vote durable ({@code
- * docs/adr/0029-what-a-power-loss-leaves.md}).
+ * docs/design/recovery.md}).
  *
  * <p>Elections in Raft are safe because a node votes only for logs that are at least as long as its own. A node with a
  * gap may have acknowledged entries that it has lost. So it compares candidates with a log that certainly contains

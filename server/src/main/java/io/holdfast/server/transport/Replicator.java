@@ -133,7 +133,7 @@ final class Replicator extends LogAppenderBase {
     }
 
     /**
-     * Returns whether the committed log of the follower ends with the restored snapshot, which has term 0 (ADR 37).
+     * Returns whether the committed log of the follower ends with the restored snapshot, which has term 0.
      * Otherwise the next request begins at its actual end. Ratis would fail each request with entries instead of
      * reporting that end.
      */

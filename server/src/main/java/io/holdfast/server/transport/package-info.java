@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Transport of Raft messages over plain sockets (ADR 40), and rounds that confirm a leader (ADR 41). */
+/** Transport of Raft messages over plain sockets, and rounds that confirm a leader. */
 @NullMarked
 package io.holdfast.server.transport;
 
