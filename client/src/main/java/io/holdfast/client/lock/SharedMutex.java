@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>The result of a timed or interrupted wait is final.</b> If a method returns {@code false} or {@code null}, or
  * throws {@link InterruptedException}, the call has not acquired the lock and never will. Only the leader can confirm
- * this. So if the leader fails while a call waits, the call lasts until there is a new leader, which takes about a
+ * this. So if the leader fails while a call waits, the call lasts until there is a new leader, usually within a
  * second, and at most until the session is lost. If the lock was granted before the wait could be cancelled, the call
  * succeeds, even after the timeout. After an interrupt, it then sets the interrupt status of the thread.
  *

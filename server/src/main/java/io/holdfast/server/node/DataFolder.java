@@ -41,8 +41,7 @@ final class DataFolder implements AutoCloseable {
     private static final String PEERS_INDEX = "peers-index";
     private static final String RESTORED_ON = "restored-on";
     /**
-     * Property that is set if the folder has a {@link LogMark}. Folders of earlier versions have none until Raft has
-     * started.
+     * Property that is set if the folder has a {@link LogMark}. A folder without it gets a mark when Raft starts.
      */
     private static final String MARKED = "log-mark";
 

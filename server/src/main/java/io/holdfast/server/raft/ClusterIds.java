@@ -14,7 +14,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  * Ids of clusters. The id distinguishes a cluster from all others, even from a new cluster at the same addresses.
  *
  * <p>The id is a hash of the incarnations of the nodes that form the cluster, so each of these nodes computes the same
- * id. Nodes that join later receive it from the others. A cluster that an earlier release formed has an empty id.
+ * id. Nodes that join later receive it from the others. The id is empty if the data folders contain none.
  */
 public final class ClusterIds {
     private static final int BYTES = 8;

@@ -267,8 +267,7 @@ public final class BarrierMachine implements KindMachine {
     }
 
     /**
-     * Returns the row of an existing barrier. A row of an older version, without a number for its rounds, gets the
-     * barrier's id.
+     * Returns the row of an existing barrier. A row without a number for its rounds gets the barrier's id.
      */
     private static BarrierRow require(ApplyContext context, ObjectId object) {
         BarrierRow barrier = context.rows().require(Tables.BARRIERS, key(object));

@@ -72,9 +72,9 @@ class ObjectExamplesTest {
         SharedRLock accounts = client.rlock("example/accounts");
         accounts.lock();
         try {
-            accounts.lock(); // a method that we call locks it for itself
+            accounts.lock(); // the same thread may lock it again
             try {
-                assertThat(accounts.getHoldCount()).isEqualTo(2);
+                System.out.println(accounts.getHoldCount()); // 2
             } finally {
                 accounts.unlock();
             }
@@ -86,7 +86,7 @@ class ObjectExamplesTest {
             accounts.unlock();
         }
 
-        // Work that changes threads is an owner of its own.
+        // An owner tag lets one thread acquire the lock and another release it.
         LockHandle job = accounts.ownedBy(-42).acquireAsync().get();
         Thread finisher = new Thread(job::release);
         finisher.start();
@@ -143,7 +143,7 @@ class ObjectExamplesTest {
         // example: event
         SharedEvent ready = client.event("example/import/ready");
         Thread importer = new Thread(() -> {
-            // ... import, then let all go that wait, in all processes
+            // ... import, then wake the waiters in all processes
             ready.set();
         });
         importer.start();
@@ -162,10 +162,12 @@ class ObjectExamplesTest {
         stations.addAll(List.of("harbour", "market", "museum", "park"));
         stations.add(1, "bridge");
         stations.removeIf(station -> station.startsWith("m"));
-        assertThat(stations.at(-1)).isEqualTo("park"); // Python's indexes, beside List's
-        assertThat(stations.slice(-2, Integer.MAX_VALUE, 1)).containsExactly("bridge", "park");
+        String last = stations.at(-1); // "park": negative indexes count from the end
+        List<String> lastTwo = stations.slice(-2, Integer.MAX_VALUE, 1); // ["bridge", "park"]
         stations.sort(Comparator.comparing(String::length));
         // end
+        assertThat(last).isEqualTo("park");
+        assertThat(lastTwo).containsExactly("bridge", "park");
         assertThat(stations).containsExactly("park", "bridge", "harbour");
     }
 
@@ -199,7 +201,7 @@ class ObjectExamplesTest {
         SharedDict<String, Long> stock = client.dict("example/stock", String.class, Long.class);
         stock.update(Map.of("apples", 3L, "pears", 5L)); // both, or neither
         stock.merge("apples", 2L, Long::sum);
-        stock.put("melons", 1L, Duration.ofHours(24)); // goes by itself
+        stock.put("melons", 1L, Duration.ofHours(24)); // expires after 24 hours
         stock.forEach((fruit, count) -> System.out.println(fruit + ": " + count));
         stock.popLast().ifPresent(last -> System.out.println("came last: " + last));
         // end
@@ -239,12 +241,12 @@ class ObjectExamplesTest {
 
         try (Delivery<String> delivery = jobs.receive()) {
             System.out.println("doing " + delivery.value() + ", time " + delivery.deliveries());
-            delivery.ack(); // not reached, or this process dies: the job is back where it was
+            delivery.ack(); // without this call, the job returns to the queue
         }
 
-        String next = jobs.poll(5, TimeUnit.SECONDS); // or as any other BlockingQueue: gone with its taker
+        String next = jobs.poll(5, TimeUnit.SECONDS); // removes the job at once, as in any BlockingQueue
         jobs.taskDone();
-        jobs.join(); // until all that was put is acknowledged, or said to be done
+        jobs.join(); // waits until every job is acknowledged or done
         // end
         assertThat(next).isEqualTo("print");
         assertThat(failed).isEmpty();

@@ -149,7 +149,7 @@ final class KeepAliveSender {
         LOG.debug("connection for keep-alives ended status={}", status);
         stream = null;
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            known = false; // an older server, which receives keep-alives over the connection of the session
+            known = false; // a node without this call receives keep-alives over the connection of the session
             return;
         }
         if (broken.isProven()) {
