@@ -3,12 +3,17 @@ package io.holdfast.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -21,6 +26,8 @@ class DocumentsTest {
     private static final Pattern PROSE = Pattern.compile("(?! {4})[^|]");
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(?:#[^)]*)?\\)");
+    private static final Pattern ANCHOR = Pattern.compile("]\\(((?:[^)#:]+\\.md)?)#([^)]*)\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern CODE = Pattern.compile("`([A-Z][a-z]\\w*(?:\\.\\w+)*)(?:\\([^)]*\\))?`");
     private static final Pattern WORD = Pattern.compile("\\w+");
 
@@ -38,6 +45,39 @@ class DocumentsTest {
                 .toList();
     }
 
+    @Test
+    void anchors_leadToHeadings() {
+        Map<String, String> pages = SourceTree.read(".md");
+        assertThat(SourceTree.violations(".md", (path, text) -> brokenAnchors(path, text, pages)))
+                .isEmpty();
+    }
+
+    private static List<String> brokenAnchors(String path, String text, Map<String, String> pages) {
+        return ANCHOR.matcher(text)
+                .results()
+                .filter(link -> {
+                    String target = link.group(1).isEmpty()
+                            ? path
+                            : URI.create(path).resolve(link.group(1)).getPath();
+                    return !anchors(pages.getOrDefault(target, "")).contains(link.group(2));
+                })
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private static List<String> anchors(String page) {
+        return HEADING.matcher(page)
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .toList();
+    }
+
+    @Test
+    void readme_hasAtMost120Lines() throws IOException {
+        assertThat(Files.readAllLines(SourceTree.ROOT.resolve("README.md"))).hasSizeLessThanOrEqualTo(120);
+    }
+
     /** A class or method that was renamed must be renamed in the documents too. */
     @Test
     void code_thatContributorsReadAbout_exists() {
@@ -52,7 +92,9 @@ class DocumentsTest {
     }
 
     private static boolean isForContributors(String path) {
-        return !path.startsWith("docs/objects/") && !path.equals("README.md") && !path.equals("docs/jdk-contracts.md");
+        return !path.startsWith("docs/objects/")
+                && !Set.of("README.md", "docs/jdk-contracts.md", "docs/comparison.md")
+                        .contains(path);
     }
 
     private static void addWords(String text, Set<String> words) {

@@ -4,6 +4,7 @@ package io.holdfast.contract.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.inspect.ObjectKind;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +35,19 @@ class DocsTest {
         assertThat(MODULE.resolveSibling("README.md"))
                 .content(StandardCharsets.UTF_8)
                 .contains("(docs/objects/" + kind + ".md)");
+    }
+
+    @Test
+    void readme_hasAProgramThatCompiles(@TempDir Path folder) throws IOException {
+        String program = between(Files.readAllLines(MODULE.resolveSibling("README.md")), "```java", "```");
+        Path source = Files.writeString(folder.resolve("Hello.java"), program);
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        String classPath = System.getProperty("java.class.path");
+
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(null, null, errors, "-proc:none", "-cp", classPath, source.toString());
+
+        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
     }
 
     @ParameterizedTest
