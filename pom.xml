@@ -132,6 +132,9 @@
     <unit.tags>!(cluster | nightly)</unit.tags>
     <it.tags>smoke</it.tags>
 
+    <!-- Number of JVMs that run the test classes of a module. Modules whose tests mostly wait have two. -->
+    <test.forks>1</test.forks>
+
     <!-- Phases that the profile 'quick' sets to none; a plugin bound to none is not even downloaded. -->
     <enforcer.phase>validate</enforcer.phase>
 
@@ -518,7 +521,7 @@
           </executions>
         </plugin>
 
-        <!-- Unit tests are *Test, integration tests *IT. One fork per module, one test at a time.
+        <!-- Unit tests are *Test, integration tests *IT. Each JVM runs one test at a time.
              Each -D option, such as -Dseeds=…, reaches the tests as a system property. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -532,8 +535,9 @@
             <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
+              <holdfast.fork>${surefire.forkNumber}</holdfast.fork>
             </systemPropertyVariables>
-            <forkCount>1</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -550,8 +554,9 @@
             <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
+              <holdfast.fork>${surefire.forkNumber}</holdfast.fork>
             </systemPropertyVariables>
-            <forkCount>1</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
           </configuration>

@@ -14,6 +14,10 @@
   <name>Holdfast: server</name>
   <description>A node</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.holdfast</groupId>

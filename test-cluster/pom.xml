@@ -14,6 +14,10 @@
   <name>Holdfast: test cluster</name>
   <description>Starts a cluster of one or three nodes inside a JUnit test</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.holdfast</groupId>

@@ -16,11 +16,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Thousands of anonymous objects that end with their session. */
 @Timeout(900)
+@Tag("nightly")
 class AnonymousObjectsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int THREADS = 128;

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Hundreds of values of 1000 KiB, which one log entry once wrote, removed or returned together. */
+/** Hundreds of values of 1000 KiB, which no single log entry may write, remove or return. */
+@Tag("nightly")
 class LargeValuesIT {
     private static final int KIB = 1000;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -80,7 +81,6 @@ class LargeValuesIT {
 
     /** A key of 60 KiB with many small parts takes about 1 MiB of heap, and the cache of rows must count that. */
     @Test
-    @Tag("nightly")
     void keysWithManyParts_doNotFillTheHeap() {
         int keys = 900;
         List<Object> parts = Collections.nCopies(15_000, List.of());

@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,8 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
  * port has TLS, so that the input reaches the parsers of the other two. Options: {@code -Dinputs=1000000 -Dseed=7}.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@Tag("nightly")
 class FuzzIT {
-    private static final long INPUTS = Long.getLong("inputs", 20_000);
+    private static final long INPUTS = Long.getLong("inputs", 200_000);
     private static final long SEED = Long.getLong("seed", 1);
 
     private final Map<String, Long> sent = new TreeMap<>();

@@ -15,12 +15,14 @@ import io.holdfast.server.fixture.Eventually;
 import io.holdfast.server.fixture.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests gRPC health and reflection on real nodes. */
 @Timeout(120)
+@Tag("cluster")
 class StandardServicesTest {
     @Test
     void node_reportsItsHealth_andListsItsServices(@TempDir Path folder) throws Exception {

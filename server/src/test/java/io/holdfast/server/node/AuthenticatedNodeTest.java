@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a real node with TLS and authentication from outside. The user ann has no role. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("cluster")
 class AuthenticatedNodeTest {
     private static final String PASSWORD = "planted-password";
     private static final String[] CONFIRMED = {"Holdfast-Confirm", "yes"};

@@ -23,10 +23,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limit of concurrent calls of one connection ({@link Node#CALLS_PER_CONNECTION}). */
+@Tag("cluster")
 class CallsPerConnectionTest {
     private static final long PATIENCE_SECONDS = 30;
 

@@ -31,10 +31,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limits that clients reach in a cluster of one real node. */
+@Tag("cluster")
 class LimitsTest {
     private static final int CONNECTIONS = 5;
     private static final Duration PATIENCE = Duration.ofSeconds(20);

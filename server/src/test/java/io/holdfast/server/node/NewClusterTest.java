@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the refusals of restore and recovery, and their repetition from the folders that a crash leaves. */
+@Tag("cluster")
 class NewClusterTest {
     private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
 

@@ -8,12 +8,14 @@ import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.fixture.RawStream;
 import io.holdfast.server.fixture.Requests;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests linearizable reads that need no log entry, on three nodes. */
 @Timeout(120)
+@Tag("cluster")
 class ReadRoundsTest {
     private static final int READS = 500;
 

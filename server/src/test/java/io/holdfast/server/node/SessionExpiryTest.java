@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the end of sessions without keep-alives or without a connection, with a real node and short leases. */
+@Tag("cluster")
 class SessionExpiryTest {
     private static final Duration TTL = Duration.ofMillis(1_500);
     private static final Duration GRACE = Duration.ofSeconds(1);

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a client that does not read loses its TCP connection, so that the node releases the buffers of this
  * connection.
  */
+@Tag("cluster")
 class SlowConnectionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int VALUE_BYTES = 900 << 10;

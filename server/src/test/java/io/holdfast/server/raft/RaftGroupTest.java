@@ -31,12 +31,14 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests three Raft members without gateways. No pulse is in flight here, which would hide a bug of the rounds. */
 @Timeout(120)
+@Tag("cluster")
 class RaftGroupTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -43,6 +43,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Presents bad certificates from both ends of each port of a real node, and reads the reason at both ends. */
 @Timeout(120)
+@Tag("cluster")
 class TlsFailuresTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final List<String> HOSTS = List.of("127.0.0.1");

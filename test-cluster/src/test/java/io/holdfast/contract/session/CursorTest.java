@@ -17,10 +17,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that reads of several pages return the state at one instant, while the data and the leader change. */
+@Tag("cluster")
 class CursorTest {
     /** Number of entries: two pages, but one command. */
     private static final int ENTRIES = 1_100;

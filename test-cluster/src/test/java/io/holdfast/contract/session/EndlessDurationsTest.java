@@ -21,12 +21,14 @@ import io.holdfast.testing.HoldfastTestCluster;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that the client accepts Java's longest duration wherever it accepts a duration. */
 @Timeout(60)
+@Tag("cluster")
 class EndlessDurationsTest {
     private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 

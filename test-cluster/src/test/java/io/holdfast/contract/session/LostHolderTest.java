@@ -15,10 +15,12 @@ import io.holdfast.testing.HoldfastTestCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that others get the locks of a killed or frozen client in time, and that its later writes have no effect. */
+@Tag("cluster")
 class LostHolderTest {
     private static final Duration TTL = Duration.ofSeconds(30);
     private static final Duration SHORT_TTL = Duration.ofSeconds(4);

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the loss of two of three nodes for some time. Clients with a long TTL keep everything, clients with a short one
  * lose their sessions, and both are notified.
  */
+@Tag("cluster")
 class LostMajorityTest {
     private static final Duration SHORT = Duration.ofSeconds(6);
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the death of a process that owns something of every kind: an RLock with several holds, permits, and places at a
  * barrier and in a condition. Others get all of it within the grace period.
  */
+@Tag("cluster")
 class LostOwnerTest {
     private static final Duration GRACE = Duration.ofSeconds(1);
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests a process that waits for something of every kind, and is killed before it receives any of it. It is frozen
  * first, so the cluster grants everything before it notices.
  */
+@Tag("cluster")
 class LostTakerTest {
     private static final LockOptions NOBODYS_LOCK = LockOptions.DEFAULT.ownedByNobody();
     private static final SemaphoreOptions NOBODYS_PERMITS = SemaphoreOptions.DEFAULT.ownedByNobody();

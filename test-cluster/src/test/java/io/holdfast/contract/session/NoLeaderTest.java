@@ -14,11 +14,13 @@ import io.holdfast.testing.HoldfastTestCluster;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests what clients report while a cluster has no leader. */
 @Timeout(120)
+@Tag("cluster")
 class NoLeaderTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

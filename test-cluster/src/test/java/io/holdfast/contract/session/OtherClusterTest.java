@@ -42,11 +42,13 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that the objects of one cluster have no effect in another one with the same ids. */
 @Timeout(120)
+@Tag("cluster")
 class OtherClusterTest {
     private static final Duration SHORT = Duration.ofMillis(1);
     private static final int THEIRS = 100;

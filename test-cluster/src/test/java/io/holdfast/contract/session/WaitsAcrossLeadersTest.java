@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that waits for a condition, for permits and at a barrier continue when the leader changes. */
 @SuppressWarnings({"LockNotBeforeTry", "WaitNotInLoop"}) // single waits are tested
+@Tag("cluster")
 class WaitsAcrossLeadersTest {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(
