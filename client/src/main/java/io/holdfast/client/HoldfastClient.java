@@ -172,6 +172,15 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         return ObjectOpener.drop(executor, executor.idOf(object));
     }
 
+    /** @deprecated Use {@link #drop(io.holdfast.client.object.SharedObject)}. */
+    @Deprecated
+    public boolean drop(io.holdfast.client.SharedObject object) {
+        if (Objects.requireNonNull(object, "object") instanceof SharedObject opened) {
+            return drop(opened);
+        }
+        throw new IllegalArgumentException("The object " + object + " was not opened by a client.");
+    }
+
     /**
      * Deletes a name. The cluster deletes the object when nothing refers to it any more. Calls that wait for it then
      * throw {@link io.holdfast.client.errors.ObjectDeletedException}.

@@ -17,6 +17,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.holdfast.client.codec.Codec;
 import io.holdfast.client.internal.object.KindDescriptor;
 import java.util.List;
 import java.util.Set;
@@ -77,6 +78,13 @@ class ArchitectureTest {
                 })
                 .should()
                 .beFreeOfCycles()
+                .ignoreDependency(
+                        DescribedPredicate.describe("deprecated", ArchitectureTest::isDeprecated),
+                        DescribedPredicate.alwaysTrue())
+                .ignoreDependency(
+                        DescribedPredicate.alwaysTrue(),
+                        DescribedPredicate.describe("deprecated", ArchitectureTest::isDeprecated))
+                .ignoreDependency(Codec.class, Codecs.class)
                 .check(CLASSES);
     }
 
@@ -113,8 +121,19 @@ class ArchitectureTest {
     private static boolean mayUse(JavaClass from, JavaClass to) {
         int layer = layer(from.getPackageName());
         return from.getPackageName().equals(to.getPackageName())
+                || isDeprecated(from)
+                || isDeprecated(to)
+                || (from.isEquivalentTo(Codec.class) && to.isEquivalentTo(Codecs.class))
                 || layer > layer(to.getPackageName())
                 || (layer == layer(to.getPackageName()) && LAYERS.get(layer).contains(KINDS));
+    }
+
+    /**
+     * Deprecated types have no layer: they keep the packages of an earlier release, and are supertypes of the types
+     * that replace them. Likewise, the deprecated methods of {@link Codec} may call {@link Codecs}.
+     */
+    private static boolean isDeprecated(JavaClass type) {
+        return type.getPackageName().startsWith(ROOT) && type.isAnnotatedWith(Deprecated.class);
     }
 
     private static int layer(String packageName) {

@@ -41,7 +41,7 @@ class MethodShapesTest {
     @MethodSource("types")
     void asynchronousVariant_hasTheParametersAndTheResultOfTheMethod(Class<?> type) {
         for (Method async : type.getMethods()) {
-            if (async.getReturnType() == CompletableFuture.class) {
+            if (async.getReturnType() == CompletableFuture.class && !async.isAnnotationPresent(Deprecated.class)) {
                 assertThat(async.getName()).endsWith("Async");
                 String name = async.getName().substring(0, async.getName().length() - "Async".length());
                 List<Method> methods = Arrays.stream(type.getMethods())

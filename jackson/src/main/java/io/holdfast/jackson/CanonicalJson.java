@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.SharedObject;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -26,11 +27,13 @@ import java.util.Set;
 final class CanonicalJson {
     private CanonicalJson() {}
 
+    @SuppressWarnings("deprecation") // classes of programs have properties of the former type of guards
     static JsonMapper mapper() {
         return JsonMapper.builder()
                 .addModule(new JavaTimeModule())
                 .addModule(new SimpleModule("holdfast")
                         .addSerializer(SharedObject.class, new SharedObjects())
+                        .addAbstractTypeMapping(io.holdfast.client.Guard.class, Guard.class)
                         .setSerializerModifier(new SortedSets()))
                 .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
                 .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)

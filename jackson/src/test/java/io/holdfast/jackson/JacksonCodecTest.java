@@ -14,6 +14,7 @@ import io.holdfast.client.codec.EncodedValue;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Value;
@@ -283,5 +284,16 @@ class JacksonCodecTest {
         }
         String json = "{\"next\":".repeat(100_000) + "null" + "}".repeat(100_000);
         assertThatThrownBy(() -> rings.decode(opaque("json:ring", json))).isInstanceOf(DecodingException.class);
+    }
+
+    @SuppressWarnings("deprecation")
+    public record Fenced(io.holdfast.client.Guard guard) {}
+
+    @Test
+    void propertyOfTheDeprecatedGuardType_isRead() {
+        Codec<Fenced> fenced = JacksonCodec.of("fenced", Fenced.class);
+        Fenced job = new Fenced(new Guard(3, 7));
+
+        assertThat(fenced.decode(fenced.encode(job))).isEqualTo(job);
     }
 }

@@ -22,16 +22,21 @@ final class PackageLayers {
     private static final Pattern PACKAGE = Pattern.compile("^package ([\\w.]+);", Pattern.MULTILINE);
     private static final Pattern IMPORT =
             Pattern.compile("^import (?:static )?(io\\.holdfast(?:\\.[a-z]\\w*)+)\\.[A-Z]", Pattern.MULTILINE);
+    private static final Pattern DEPRECATED_TYPE = Pattern.compile("^@Deprecated$", Pattern.MULTILINE);
 
     private final Map<String, Set<String>> imports = new TreeMap<>();
 
     private PackageLayers() {}
 
-    /** Returns the packages of the main sources of a module, without generated ones. */
+    /**
+     * Returns the packages of the main sources of a module, without generated ones. Deprecated types
+     * do not count, because they stay in the packages of an earlier release.
+     */
     static PackageLayers of(String module) {
         PackageLayers layers = new PackageLayers();
         SourceTree.read(".java").forEach((path, source) -> {
-            if (path.startsWith(module + "/src/main/java/")) {
+            if (path.startsWith(module + "/src/main/java/")
+                    && !DEPRECATED_TYPE.matcher(source).find()) {
                 layers.add(source);
             }
         });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.array;
 
+import io.holdfast.client.inspect.ArrayInspection;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 
@@ -11,4 +12,5 @@ import io.holdfast.client.inspect.ObjectInfo;
  * @param typecode the letter of the type code
  * @param length the number of cells
  */
-public record ArrayInfo(ObjectIdentity object, char typecode, int length) implements ObjectInfo {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record ArrayInfo(ObjectIdentity object, char typecode, int length) implements ObjectInfo, ArrayInspection {}

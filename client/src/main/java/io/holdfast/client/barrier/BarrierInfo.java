@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.barrier;
 
+import io.holdfast.client.inspect.BarrierInspection;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.OwnerInfo;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param runner the party that runs the action of the current round; null if none does
  * @param waiters the parties that have arrived and wait
  */
+@SuppressWarnings("deprecation") // programs that use the former type still compile
 public record BarrierInfo(
         ObjectIdentity object,
         int parties,
@@ -31,4 +33,4 @@ public record BarrierInfo(
         long round,
         @Nullable OwnerInfo runner,
         WaiterList waiters)
-        implements ObjectInfo {}
+        implements ObjectInfo, BarrierInspection {}

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.codec;
 
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,4 +66,39 @@ public interface Codec<T extends @Nullable Object> {
      *     codec does not support null
      */
     T decode(EncodedValue value);
+
+    /** @deprecated Use {@link io.holdfast.client.Codecs#standard}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    static StandardCodec standard() {
+        return io.holdfast.client.Codecs.standard();
+    }
+
+    /** @deprecated Use {@link io.holdfast.client.Codecs#of}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    static <T> Codec<T> of(Class<T> type) {
+        return io.holdfast.client.Codecs.of(type);
+    }
+
+    /** @deprecated Use {@link io.holdfast.client.Codecs#listOf}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    static <T extends @Nullable Object> Codec<List<T>> listOf(Codec<T> element) {
+        return io.holdfast.client.Codecs.listOf(element);
+    }
+
+    /** @deprecated Use {@link io.holdfast.client.Codecs#mapOf}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    static <K, V extends @Nullable Object> Codec<Map<K, V>> mapOf(Codec<K> key, Codec<V> value) {
+        return io.holdfast.client.Codecs.mapOf(key, value);
+    }
+
+    /** @deprecated Use {@link io.holdfast.client.Codecs#nullable}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    static <T> Codec<@Nullable T> nullable(Codec<T> codec) {
+        return io.holdfast.client.Codecs.nullable(codec);
+    }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.codec;
 
+import java.lang.reflect.Type;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,13 @@ public interface StandardCodec extends Codec<@Nullable Object> {
      * @throws IllegalArgumentException if the type is not supported; the message explains what to do
      */
     <T> Codec<T> typed(Class<T> type);
+
+    /** @deprecated Use {@link #typed(Class)}, with {@link io.holdfast.client.Codecs#listOf} or {@code mapOf}. */
+    @Deprecated
+    default Codec<Object> typed(Type type) {
+        throw new UnsupportedOperationException(
+                "The codec " + this + " was not created by this client, and has no codec for " + type + ".");
+    }
 
     /** Returns this codec for values that are not null. */
     Codec<Object> objects();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.dict;
 
+import io.holdfast.client.inspect.DictInspection;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 
@@ -10,4 +11,5 @@ import io.holdfast.client.inspect.ObjectInfo;
  * @param object the identity of the dict
  * @param size the number of entries
  */
-public record DictInfo(ObjectIdentity object, long size) implements ObjectInfo {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record DictInfo(ObjectIdentity object, long size) implements ObjectInfo, DictInspection {}

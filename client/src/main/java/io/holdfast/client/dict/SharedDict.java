@@ -100,6 +100,12 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
     /** Returns the number of entries like {@link #sizeAsLong}, without blocking. */
     CompletableFuture<Long> sizeAsLongAsync();
 
+    /** @deprecated Use {@link #sizeAsLongAsync}. */
+    @Deprecated
+    default CompletableFuture<Long> sizeAsync() {
+        return sizeAsLongAsync();
+    }
+
     /** Returns a copy of all entries at one point in time, in insertion order. The caller may modify it. */
     Map<K, V> copy();
 

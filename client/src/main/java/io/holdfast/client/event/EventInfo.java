@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.event;
 
+import io.holdfast.client.inspect.EventInspection;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.WaiterList;
@@ -12,4 +13,6 @@ import io.holdfast.client.inspect.WaiterList;
  * @param set whether the flag is set
  * @param waiters the callers that wait for the flag
  */
-public record EventInfo(ObjectIdentity object, boolean set, WaiterList waiters) implements ObjectInfo {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record EventInfo(ObjectIdentity object, boolean set, WaiterList waiters)
+        implements ObjectInfo, EventInspection {}

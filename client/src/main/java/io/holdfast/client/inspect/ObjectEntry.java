@@ -8,4 +8,5 @@ package io.holdfast.client.inspect;
  * @param id the id of the object with this name
  * @param kind the kind of the object
  */
-public record ObjectEntry(String name, long id, ObjectKind kind) {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record ObjectEntry(String name, long id, ObjectKind kind) implements NamedObject {}

@@ -9,4 +9,13 @@ package io.holdfast.client.inspect;
  * @param kind the kind of the object
  * @param createdRevision the revision that created the object
  */
-public record ObjectIdentity(long id, String name, ObjectKind kind, long createdRevision) {}
+@SuppressWarnings("deprecation") // programs that keep an identity in an ObjectInfo still compile
+public record ObjectIdentity(long id, String name, ObjectKind kind, long createdRevision) implements ObjectInfo {
+    /** @deprecated Use this identity itself. */
+    @Deprecated
+    @Override
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    public ObjectIdentity object() {
+        return this;
+    }
+}

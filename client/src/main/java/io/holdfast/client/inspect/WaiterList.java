@@ -10,7 +10,8 @@ import java.util.List;
  * @param total the number of waiting requests
  * @param first the first of them; at most 100
  */
-public record WaiterList(long total, List<Waiter> first) {
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record WaiterList(long total, List<Waiter> first) implements Waiters {
     /** Copies the list. */
     public WaiterList {
         first = List.copyOf(first);
@@ -24,5 +25,5 @@ public record WaiterList(long total, List<Waiter> first) {
      * @param waited how long the request has waited
      * @param permits the number of requested permits; 0 for objects other than semaphores
      */
-    public record Waiter(OwnerInfo owner, long sequence, Duration waited, long permits) {}
+    public record Waiter(OwnerInfo owner, long sequence, Duration waited, long permits) implements Waiters.Waiter {}
 }

@@ -142,6 +142,12 @@ public interface SharedList<E extends @Nullable Object> extends List<E>, SharedO
     /** Returns the number of elements like {@link #sizeAsLong}, without blocking. */
     CompletableFuture<Long> sizeAsLongAsync();
 
+    /** @deprecated Use {@link #sizeAsLongAsync}. */
+    @Deprecated
+    default CompletableFuture<Long> sizeAsync() {
+        return sizeAsLongAsync();
+    }
+
     /** Returns whether the list contains the element, without blocking; see {@link #indexOfAsync(Object)}. */
     CompletableFuture<Boolean> containsAsync(E element);
 

@@ -29,4 +29,10 @@ public interface Guardable<S> {
      * may hold the lock. Otherwise as {@link #guardedBy(LockHandle)}.
      */
     S guardedBy(Guard guard);
+
+    /** @deprecated Use {@link #guardedBy(Guard)}. */
+    @Deprecated
+    default S guardedBy(io.holdfast.client.Guard guard) {
+        return guardedBy(new Guard(guard.lock(), guard.token()));
+    }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.lock;
 
+import io.holdfast.client.inspect.LockInspection;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.OwnerInfo;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param closedFor the remaining lock delay after the session of a holder has expired
  * @param waiters the requests that wait for the lock
  */
+@SuppressWarnings("deprecation") // programs that use the former type still compile
 public record LockInfo(
         ObjectIdentity object,
         boolean owned,
@@ -35,4 +37,4 @@ public record LockInfo(
         Duration heldFor,
         Duration closedFor,
         WaiterList waiters)
-        implements ObjectInfo {}
+        implements ObjectInfo, LockInspection {}

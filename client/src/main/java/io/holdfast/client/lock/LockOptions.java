@@ -35,6 +35,13 @@ public record LockOptions(boolean owned, Duration lockDelay, DeadlockPolicy onDe
         }
     }
 
+    /** @deprecated Use the constructor with a {@link DeadlockPolicy}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    public LockOptions(boolean owned, Duration lockDelay, OnDeadlock onDeadlock) {
+        this(owned, lockDelay, DeadlockPolicy.valueOf(onDeadlock.name()));
+    }
+
     /** Returns these options for a lock without an owner, like the locks of Python. */
     public LockOptions ownedByNobody() {
         return new LockOptions(false, lockDelay, onDeadlock);
@@ -48,5 +55,12 @@ public record LockOptions(boolean owned, Duration lockDelay, DeadlockPolicy onDe
     /** Returns these options with another deadlock policy. */
     public LockOptions onDeadlock(DeadlockPolicy policy) {
         return new LockOptions(owned, lockDelay, policy);
+    }
+
+    /** @deprecated Use {@link #onDeadlock(DeadlockPolicy)}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    public LockOptions onDeadlock(OnDeadlock policy) {
+        return onDeadlock(DeadlockPolicy.valueOf(policy.name()));
     }
 }

@@ -25,6 +25,13 @@ public record RLockOptions(Duration lockDelay, DeadlockPolicy onDeadlock) {
         }
     }
 
+    /** @deprecated Use the constructor with a {@link DeadlockPolicy}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    public RLockOptions(Duration lockDelay, OnDeadlock onDeadlock) {
+        this(lockDelay, DeadlockPolicy.valueOf(onDeadlock.name()));
+    }
+
     /** Returns these options with another lock delay. */
     public RLockOptions lockDelay(Duration delay) {
         return new RLockOptions(delay, onDeadlock);
@@ -33,5 +40,12 @@ public record RLockOptions(Duration lockDelay, DeadlockPolicy onDeadlock) {
     /** Returns these options with another deadlock policy. */
     public RLockOptions onDeadlock(DeadlockPolicy policy) {
         return new RLockOptions(lockDelay, policy);
+    }
+
+    /** @deprecated Use {@link #onDeadlock(DeadlockPolicy)}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    public RLockOptions onDeadlock(OnDeadlock policy) {
+        return onDeadlock(DeadlockPolicy.valueOf(policy.name()));
     }
 }

@@ -91,6 +91,28 @@ public interface SharedCondition extends Condition, SharedObject {
     @SuppressWarnings("JavaUtilDate") // required by the JDK's interface
     boolean awaitUntil(Date deadline) throws InterruptedException;
 
+    /** @deprecated Use {@link #awaitPredicate(BooleanSupplier)}. */
+    @Deprecated
+    @SuppressWarnings("WaitNotInLoop") // the called method has the loop
+    default void awaitUntil(BooleanSupplier predicate) throws InterruptedException {
+        awaitPredicate(predicate);
+    }
+
+    /** @deprecated Use {@link #awaitPredicate(BooleanSupplier, Duration)}. */
+    @Deprecated
+    @SuppressWarnings("WaitNotInLoop") // the called method has the loop
+    default boolean awaitUntil(BooleanSupplier predicate, Duration timeout) throws InterruptedException {
+        return awaitPredicate(predicate, timeout);
+    }
+
+    /** @deprecated Use {@link #awaitResult}. */
+    @Deprecated
+    @SuppressWarnings("WaitNotInLoop") // the called method has the loop
+    default <T> @Nullable T awaitFor(Supplier<? extends @Nullable T> supplier, Duration timeout)
+            throws InterruptedException {
+        return awaitResult(supplier, timeout);
+    }
+
     /** Waits like {@link #await()}. An interrupt does not end the wait, and the interrupt status is kept. */
     @Override
     void awaitUninterruptibly();

@@ -56,6 +56,18 @@ public interface SharedMutex extends Lock, SharedObject {
     /** Acquires the lock like {@link #tryAcquire(Duration)}, for the owner that calls this method, without blocking. */
     CompletableFuture<@Nullable LockHandle> tryAcquireAsync(Duration timeout);
 
+    /** @deprecated Use {@link #tryAcquire(Duration)}. */
+    @Deprecated
+    default @Nullable LockHandle acquire(Duration timeout) throws InterruptedException {
+        return tryAcquire(timeout);
+    }
+
+    /** @deprecated Use {@link #tryAcquireAsync(Duration)}. */
+    @Deprecated
+    default CompletableFuture<@Nullable LockHandle> acquireAsync(Duration timeout) {
+        return tryAcquireAsync(timeout);
+    }
+
     /**
      * Acquires the lock. Waits without a time limit. An interrupt does not end the wait, and the interrupt status is
      * kept. Otherwise the method throws the same exceptions as {@link #acquire()}.

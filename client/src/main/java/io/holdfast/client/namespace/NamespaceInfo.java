@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.namespace;
 
+import io.holdfast.client.inspect.NamespaceInspection;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 
@@ -10,4 +11,5 @@ import io.holdfast.client.inspect.ObjectInfo;
  * @param object the identity of the namespace
  * @param size the number of attributes
  */
-public record NamespaceInfo(ObjectIdentity object, long size) implements ObjectInfo {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record NamespaceInfo(ObjectIdentity object, long size) implements ObjectInfo, NamespaceInspection {}

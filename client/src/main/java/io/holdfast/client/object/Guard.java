@@ -11,4 +11,5 @@ package io.holdfast.client.object;
  * @param lock the id of the lock, {@link SharedObject#id()}
  * @param token the fencing token of one grant of the lock
  */
-public record Guard(long lock, long token) {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record Guard(long lock, long token) implements io.holdfast.client.Guard {}

@@ -30,8 +30,10 @@ import io.holdfast.client.inspect.ObjectInfo;
  * dict is also equal to a collection with the same contents, as {@link java.util.List} and {@link java.util.Map}
  * require.
  */
-public interface SharedObject {
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public interface SharedObject extends io.holdfast.client.SharedObject {
     /** Returns the id of the object. The cluster never uses it for another object. */
+    @Override
     long id();
 
     /**
@@ -47,6 +49,7 @@ public interface SharedObject {
      * Returns the name by which the object was opened, or an empty string if it has none. See {@link
      * io.holdfast.client.HoldfastClient#drop} for the lifetime of an object without a name.
      */
+    @Override
     String name();
 
     /**
@@ -54,5 +57,6 @@ public interface SharedObject {
      *
      * @throws io.holdfast.client.errors.ObjectDeletedException if the object was deleted
      */
+    @Override
     ObjectInfo inspect();
 }

@@ -14,4 +14,6 @@ import org.jspecify.annotations.Nullable;
  *     for a few seconds, until it learns of the new leader
  * @param appliedIndex the log index of the state that was read. It never decreases on the same node
  */
-public record StaleAnswer<T extends @Nullable Object>(T value, Duration age, long appliedIndex) {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record StaleAnswer<T extends @Nullable Object>(T value, Duration age, long appliedIndex)
+        implements io.holdfast.client.StaleAnswer<T> {}

@@ -4,6 +4,7 @@ package io.holdfast.client.queue;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.OwnerInfo;
+import io.holdfast.client.inspect.QueueInspection;
 import io.holdfast.client.inspect.WaiterList;
 import java.util.List;
 
@@ -22,6 +23,7 @@ import java.util.List;
  * @param putters the callers that wait to put items
  * @param joiners the callers that wait until all items are processed
  */
+@SuppressWarnings("deprecation") // programs that use the former type still compile
 public record QueueInfo(
         ObjectIdentity object,
         QueueOptions options,
@@ -34,14 +36,14 @@ public record QueueInfo(
         WaiterList getters,
         WaiterList putters,
         WaiterList joiners)
-        implements ObjectInfo {
+        implements ObjectInfo, QueueInspection {
     /** Copies the list of consumers. */
     public QueueInfo {
         consumers = List.copyOf(consumers);
     }
 
     /** Shutdown state of a queue. */
-    public enum State {
+    public enum State implements QueueInspection.State {
         /** The queue accepts items. */
         OPEN,
         /** The queue accepts no items; remaining items can be taken. */
@@ -56,5 +58,5 @@ public record QueueInfo(
      * @param owner the session; its tag is 0
      * @param deliveries the number of its open deliveries
      */
-    public record Consumer(OwnerInfo owner, long deliveries) {}
+    public record Consumer(OwnerInfo owner, long deliveries) implements QueueInspection.Consumer {}
 }

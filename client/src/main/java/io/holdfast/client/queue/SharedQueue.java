@@ -269,6 +269,12 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
     /** Returns the number of items like {@link #sizeAsLong}, without blocking. */
     CompletableFuture<Long> sizeAsLongAsync();
 
+    /** @deprecated Use {@link #sizeAsLongAsync}. */
+    @Deprecated
+    default CompletableFuture<Long> sizeAsync() {
+        return sizeAsLongAsync();
+    }
+
     /** Returns whether there is no room for another item. */
     boolean isFull();
 

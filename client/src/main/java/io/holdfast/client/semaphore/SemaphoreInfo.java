@@ -4,6 +4,7 @@ package io.holdfast.client.semaphore;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.OwnerInfo;
+import io.holdfast.client.inspect.SemaphoreInspection;
 import io.holdfast.client.inspect.WaiterList;
 import java.util.List;
 
@@ -19,6 +20,7 @@ import java.util.List;
  * @param holders the first of those sessions; at most 100
  * @param waiters the requests that wait for permits
  */
+@SuppressWarnings("deprecation") // programs that use the former type still compile
 public record SemaphoreInfo(
         ObjectIdentity object,
         int initial,
@@ -28,7 +30,7 @@ public record SemaphoreInfo(
         long holdersTotal,
         List<Holder> holders,
         WaiterList waiters)
-        implements ObjectInfo {
+        implements ObjectInfo, SemaphoreInspection {
     /** Copies the list of holders. */
     public SemaphoreInfo {
         holders = List.copyOf(holders);
@@ -40,5 +42,5 @@ public record SemaphoreInfo(
      * @param owner the session; its tag is 0
      * @param permits the number of permits that it holds
      */
-    public record Holder(OwnerInfo owner, long permits) {}
+    public record Holder(OwnerInfo owner, long permits) implements SemaphoreInspection.Holder {}
 }

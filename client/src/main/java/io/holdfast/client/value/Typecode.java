@@ -91,6 +91,13 @@ public final class Typecode<T> {
         return javaType;
     }
 
+    /** @deprecated Use {@code new BigInteger(Long.toUnsignedString(bits))}. */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the client
+    public static BigInteger unsigned(long bits) {
+        return new BigInteger(Long.toUnsignedString(bits));
+    }
+
     @Override
     public String toString() {
         return "Typecode[" + letter + "]";

@@ -3,6 +3,7 @@ package io.holdfast.client.value;
 
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.inspect.ValueInspection;
 
 /**
  * State of a shared value.
@@ -11,4 +12,5 @@ import io.holdfast.client.inspect.ObjectInfo;
  * @param typecode the letter of the type code
  * @param value the current value: a {@link Long}, {@link java.math.BigInteger}, {@link Double} or {@link String}
  */
-public record ValueInfo(ObjectIdentity object, char typecode, Object value) implements ObjectInfo {}
+@SuppressWarnings("deprecation") // programs that use the former type still compile
+public record ValueInfo(ObjectIdentity object, char typecode, Object value) implements ObjectInfo, ValueInspection {}

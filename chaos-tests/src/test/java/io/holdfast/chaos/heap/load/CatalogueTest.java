@@ -73,6 +73,7 @@ class CatalogueTest {
     private static Set<String> methods(Class<?> type) {
         return Arrays.stream(type.getMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers()) || isOurs(method))
+                .filter(method -> !method.isAnnotationPresent(Deprecated.class)) // they only call other methods
                 .map(Method::getName)
                 .map(name -> name.endsWith("Async") ? name.substring(0, name.length() - "Async".length()) : name)
                 .collect(Collectors.toCollection(TreeSet::new));

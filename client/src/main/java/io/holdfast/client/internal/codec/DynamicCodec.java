@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +69,9 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
 
     @Override
     public DynamicCodec readingOnly(Class<?>... classes) {
-        return new DynamicCodec(registered, Set.of(classes), references);
+        Set<Class<?>> current =
+                Arrays.stream(classes).map(FormerTypes::current).collect(Collectors.toUnmodifiableSet());
+        return new DynamicCodec(registered, current, references);
     }
 
     /** Returns this codec with support for references to shared objects. */
@@ -87,6 +90,8 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
      *
      * @throws IllegalArgumentException if the type is not supported
      */
+    @Override
+    @SuppressWarnings("deprecation") // only applications should not call it
     public ValueCodec<Object> typed(Type type) {
         return types.of(type);
     }
@@ -244,7 +249,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
             throw new DecodingException("No codec '" + tag + "' is known here. Register it: "
                     + "HoldfastClient.builder().codec(Codecs.standard().with(\"" + tag + "\", …)).");
         }
-        Class<?> type = load(tag.substring(tag.indexOf(':') + 1));
+        Class<?> type = FormerTypes.current(load(tag.substring(tag.indexOf(':') + 1)));
         if (isRecord ? !type.isRecord() : !type.isEnum()) {
             throw new DecodingException(type.getName() + " is no " + (isRecord ? "record" : "enum") + " here");
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.codec;
 
-import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.v1.Value;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -28,7 +27,7 @@ final class TypedCodecs {
         Class<?> boxed = MethodType.methodType(type).wrap().returnType();
         ValueCodec<Object> known = made.get(boxed);
         if (known == null) {
-            known = make(boxed);
+            known = make(FormerTypes.current(boxed));
             made.put(boxed, known);
         }
         return known;
@@ -48,7 +47,7 @@ final class TypedCodecs {
         if (type.isEnum()) {
             return erased(enumCodec(type));
         }
-        if (SharedObject.class.isAssignableFrom(type)) {
+        if (FormerTypes.isSharedObject(type)) {
             return dynamic(type);
         }
         throw new IllegalArgumentException(
