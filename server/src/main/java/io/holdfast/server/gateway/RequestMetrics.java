@@ -30,9 +30,17 @@ final class RequestMetrics {
     private final MeterRegistry registry;
     private final Map<Enum<?>, Map<End, Timer>> timers = new ConcurrentHashMap<>();
     private final Map<RefusalCode, Counter> refusals = new EnumMap<>(RefusalCode.class);
+    private final Counter outcomes;
+    private final Counter answers;
 
     RequestMetrics(MeterRegistry registry) {
         this.registry = registry;
+        outcomes = Counter.builder("holdfast.outcomes")
+                .description("Outcomes of commands that were sent to clients")
+                .register(registry);
+        answers = Counter.builder("holdfast.answers")
+                .description("Queries that were answered")
+                .register(registry);
         for (RefusalCode code : RefusalCode.values()) {
             // A counter must exist before its first event, or Prometheus computes no increase for that event.
             refusals.put(
@@ -49,6 +57,14 @@ final class RequestMetrics {
         timers.computeIfAbsent(kind, absent -> new ConcurrentHashMap<>())
                 .computeIfAbsent(end, absent -> timer(kind, end))
                 .record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    void countOutcome() {
+        outcomes.increment();
+    }
+
+    void countAnswer() {
+        answers.increment();
     }
 
     /** Counts a refusal, and returns {@link End#REFUSED}. */

@@ -34,12 +34,14 @@ final class RequestTimes {
     }
 
     void end(long sequence, Outcome outcome) {
+        metrics.countOutcome();
         RequestMetrics.End done =
                 outcome.getDone().hasTimedOut() ? RequestMetrics.End.TIMED_OUT : RequestMetrics.End.DONE;
         record(commands.remove(sequence), outcome.hasRefused() ? metrics.refused(outcome.getRefused()) : done);
     }
 
     void end(long id, Answer answer) {
+        metrics.countAnswer();
         record(
                 queries.remove(id),
                 answer.hasRefused() ? metrics.refused(answer.getRefused()) : RequestMetrics.End.DONE);
