@@ -62,6 +62,20 @@ final class RunOptions {
                     "Uses TLS and authentication. With --against, $$HOLDFAST_CA, $$HOLDFAST_CERT and $$HOLDFAST_KEY name the files.")
     private boolean secure;
 
+    /** Deprecated: the least number of faults in all, instead of {@code --rounds}. */
+    @Option(
+            names = {"--kills", "--tries"},
+            paramLabel = "N",
+            hidden = true)
+    private Optional<Integer> leastFaults = Optional.empty();
+
+    /** Deprecated: sizes of the load, which the workloads choose themselves. */
+    @Option(
+            names = {"--clients", "--handovers", "--items"},
+            paramLabel = "N",
+            hidden = true)
+    private List<Integer> sizes = new ArrayList<>();
+
     /** Returns the plan for a seed. */
     RunPlan plan(long seed) {
         try {
@@ -69,16 +83,26 @@ final class RunOptions {
             if (secure && against.isPresent()) {
                 ClusterClients.useEnvironment();
             }
+            if (!sizes.isEmpty()) {
+                spec.commandLine()
+                        .getErr()
+                        .println(
+                                "--clients, --handovers and --items have no effect. Use --rounds or --minutes for a longer run.");
+            }
+            List<String> chosen = faults.isEmpty()
+                    ? preset.faults()
+                    : faults.stream()
+                            .filter(name -> !name.equals("none"))
+                            .distinct()
+                            .toList();
             return new RunPlan(
                     workloads.isEmpty() ? preset.workloads() : workloads,
-                    faults.isEmpty()
-                            ? preset.faults()
-                            : faults.stream()
-                                    .filter(name -> !name.equals("none"))
-                                    .toList(),
+                    chosen,
                     seed,
                     nodes,
-                    rounds,
+                    leastFaults
+                            .map(least -> (int) Math.ceil((double) least / Math.max(1, chosen.size())))
+                            .orElse(rounds),
                     minutes.map(count -> Duration.ofMillis(Math.round(count * 60_000))),
                     against,
                     secure);

@@ -15,6 +15,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Tests the command line and its documentation without a cluster. */
 class ChaosTest {
@@ -26,6 +27,7 @@ class ChaosTest {
         "--nodes 4, Use 3 or 5",
         "--minutes 0, positive",
         "soak --rounds 0, positive",
+        "kills --kills 0, positive",
         "smok, SMOKE",
         "redgate none, --list",
         "--against host:99999, 99999"
@@ -37,6 +39,24 @@ class ChaosTest {
 
         assertThat(code).isEqualTo(2);
         assertThat(errors.toString()).contains(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kills --kills 50, 10, false",
+        "reads --tries 20, 7, false",
+        "handovers --clients 16 --handovers 1000, 1, true",
+        "queues --items 1000, 1, true"
+    })
+    void deprecatedOptions_selectTheRounds_orAreReported(String arguments, int rounds, boolean isReported) {
+        StringWriter errors = new StringWriter();
+        CommandLine command = Chaos.commandLine().setErr(new PrintWriter(errors, true));
+
+        command.parseArgs(arguments.split(" "));
+
+        RunOptions options = (RunOptions) command.getMixins().get("options");
+        assertThat(options.plan(1).rounds()).isEqualTo(rounds);
+        assertThat(errors.toString().contains("no effect")).isEqualTo(isReported);
     }
 
     @Test

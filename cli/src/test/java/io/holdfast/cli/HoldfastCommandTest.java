@@ -67,7 +67,18 @@ class HoldfastCommandTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"node -n n1", "up", "down", "status", "member list", "leader transfer", "hash", "ls", "get x"})
+            strings = {
+                "node -n n1",
+                "up",
+                "down",
+                "status",
+                "member list",
+                "leader transfer",
+                "hash",
+                "ls",
+                "objects jobs/",
+                "get x"
+            })
     void badConfiguration_isOneLine_andEndsWith2(String command) throws IOException {
         Path file = Files.writeString(folder.resolve("bad.yaml"), "cluster: x\n");
 
@@ -87,6 +98,14 @@ class HoldfastCommandTest {
                             + " is in use; another program uses it, or this node already runs\n");
             assertThat(folder.resolve("n1")).doesNotExist();
         }
+    }
+
+    @Test
+    void objects_isAnAliasOfLs() {
+        CommandLine.ParseResult parsed = HoldfastCommand.commandLine().parseArgs("objects", "-c", "a.yaml", "jobs/");
+
+        assertThat(parsed.subcommand().commandSpec().name()).isEqualTo("ls");
+        assertThat(parsed.subcommand().matchedPositionalValue(0, "")).isEqualTo("jobs/");
     }
 
     @Test

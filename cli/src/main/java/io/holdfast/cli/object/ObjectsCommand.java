@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Lists the objects by name. It prints page by page, because there may be millions. */
 @Command(
         name = "ls",
+        aliases = "objects",
         description = "Lists the named objects in the order of their names, one on each line: kind, id and name.")
 public final class ObjectsCommand extends ClusterSubcommand {
     private static final int PAGE = 1000;
