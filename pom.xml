@@ -39,6 +39,7 @@
     <module>jackson</module>
     <module>telemetry</module>
     <module>bom</module>
+    <module>compatibility</module>
   </modules>
 
   <properties>
