@@ -97,6 +97,12 @@
         <configuration>
           <systemPropertyVariables>
             <holdfast.sizes>${bounds.sizes}</holdfast.sizes>
+            <!-- ReleaseBuild builds the last release with the same Maven. -->
+            <build.maven.home>${maven.home}</build.maven.home>
+            <build.maven.repository>${settings.localRepository}</build.maven.repository>
+            <build.maven.settings>${session.request.userSettingsFile.absolutePath}</build.maven.settings>
+            <!-- The text before the value makes it a string; Failsafe cannot pass a boolean. -->
+            <build.maven.mode>offline=${settings.offline}</build.maven.mode>
           </systemPropertyVariables>
         </configuration>
       </plugin>
