@@ -353,7 +353,8 @@ public final class ProcessCluster implements AutoCloseable {
      */
     public StateHash requireEqualHashes() {
         Map<String, StateHash> hashes = admin.hashes(LONG_PATIENCE);
-        if (hashes.values().stream().distinct().count() != 1) {
+        // Not the whole messages, because nodes of a later release may report more fields.
+        if (hashes.values().stream().map(StateHash::getSha256).distinct().count() != 1) {
             String all = hashes.entrySet().stream()
                     .map(entry -> entry.getKey() + " " + entry.getValue().getRows() + " rows "
                             + HexFormat.of()
