@@ -83,9 +83,7 @@ record ReleaseBuild(Path folder) {
     }
 
     private static void skip(String commit, String reason) {
-        String message = "Skipped, because release " + commit + " cannot be built: " + reason;
-        System.out.println(message); // Maven shows only the number of skipped tests
-        Assumptions.abort(message);
+        Assumptions.abort("Skipped, because release " + commit + " cannot be built: " + reason);
     }
 
     private void extract(String commit, Path repository) throws IOException {

@@ -28,6 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * Upgrades a cluster of the last release to this build, node by node, under load from the client of that release. After
@@ -37,6 +40,15 @@ import org.junit.jupiter.api.Timeout;
 class ReleaseUpgradeIT {
     /** Commit of the last release. */
     private static final String RELEASE = "f43cbf8";
+
+    /** Maven shows only the number of skipped tests. */
+    @RegisterExtension
+    static final TestWatcher PRINTS_WHY_SKIPPED = new TestWatcher() {
+        @Override
+        public void testAborted(ExtensionContext context, Throwable cause) {
+            System.out.println(cause.getMessage());
+        }
+    };
 
     private final Set<String> upgraded = new HashSet<>();
     private ReleaseBuild release;
