@@ -57,7 +57,7 @@
     <!-- protobuf-java and protoc: generated code and runtime must be of one version -->
     <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
-    <!-- Its protoc plugin. Of 1.84.0, 1.84.2, 1.85.0 and 1.85.1 no linux-x86_64 binary could be had (2026-11);
+    <!-- Its protoc plugin. Versions 1.84 and 1.85 have no binary for linux-x86_64;
          stubs made by an older plugin work with a newer grpc-java, not the other way round. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
     <guava.version>33.8.0-jre</guava.version>
