@@ -24,8 +24,14 @@ public final class ClusterVersions {
     /** Version from which the state has users, roles and tokens, and objects record their containers. */
     public static final int ACCESS_CONTROL = 4;
 
+    /** Version that makes replicas equal whose rows were written by different releases. */
+    public static final int EQUAL_REPLICAS = 5;
+
+    /** Version from which a session may have {@link Limits#DELIVERIES_PER_SESSION} deliveries of a queue. */
+    public static final int MORE_DELIVERIES = 5;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = ACCESS_CONTROL;
+    public static final int LATEST = EQUAL_REPLICAS;
 
     private ClusterVersions() {}
 

@@ -40,11 +40,8 @@ public final class Limits {
     public static final int CURSORS_PER_SESSION = 16;
     /** Maximum number of values in one command. */
     public static final int BULK_VALUES = 10_000;
-    /**
-     * Maximum number of dict entries that one command writes. The state machine first reads each of them. The log of an
-     * older release may contain commands with {@link #BULK_VALUES} entries; they are applied in the same way.
-     */
-    public static final int UPDATE_ENTRIES = 2_000;
+    /** Maximum number of dict entries that one command writes. */
+    public static final int UPDATE_ENTRIES = BULK_VALUES;
     /** Maximum number of items that one command takes from a queue, even if it requests more. */
     public static final int TAKEN_AT_ONCE = 4_000;
 
@@ -52,11 +49,8 @@ public final class Limits {
     public static final int ACKNOWLEDGED_PER_COMMAND = 8_192;
     /** Maximum number of references to objects in all values that one command stores. */
     public static final int REFERENCES_PER_COMMAND = 4_096;
-    /**
-     * Maximum number of deliveries of one queue that one session has. One command can receive or return all of them in
-     * one step, which changes two rows for each.
-     */
-    public static final int DELIVERIES_PER_SESSION = 4_000;
+    /** Maximum number of deliveries of one queue that one session has; 4,000 before cluster version 5. */
+    public static final int DELIVERIES_PER_SESSION = 10_000;
     /**
      * Approximate maximum size of these deliveries in bytes.
      */
@@ -89,7 +83,7 @@ public final class Limits {
      * Maximum number of parts of a value: elements of lists, and keys and values of maps, at any depth. A command that
      * stores several values has this limit for their sum.
      */
-    public static final int VALUE_PARTS = 65_536;
+    public static final int VALUE_PARTS = 131_072;
 
     /** Maximum weight of the stored values that one command replaces, acknowledges or returns, in bytes. */
     public static final int WEIGHT_PER_COMMAND = 8 << 20;

@@ -18,6 +18,9 @@ public final class RestoredState {
     /** Term of the conversion. It precedes all terms of the new cluster. */
     private static final long TERM = 0;
 
+    /** Empty entry. It names a budget, because an entry without one has the rules of the first release. */
+    private static final LogEntry PULSE = LogEntry.newBuilder().setWork(50_000).build();
+
     private RestoredState() {}
 
     /**
@@ -30,7 +33,7 @@ public final class RestoredState {
      */
     public static Position prepare(Store store, long revision) {
         try (Kernel kernel = new Kernel(store)) {
-            finish(kernel, LogEntry.getDefaultInstance());
+            finish(kernel, PULSE);
         }
         advance(new Rows(store), revision);
         try (Kernel kernel = new Kernel(store)) {
@@ -71,7 +74,7 @@ public final class RestoredState {
         LogEntry entry = first;
         while (kernel.apply(kernel.appliedIndex() + 1, TERM, entry, ApplyListener.NONE)
                 .isUnfinished()) {
-            entry = LogEntry.getDefaultInstance();
+            entry = PULSE;
         }
     }
 }

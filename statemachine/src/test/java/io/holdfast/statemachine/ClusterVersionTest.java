@@ -9,11 +9,13 @@ import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.log.CloseSession;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.queue.QueueDsl;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.StateDigest;
 import io.holdfast.statemachine.store.Tables;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
 /** Tests how entries raise the cluster version, and the rules that depend on it. */
@@ -62,6 +64,18 @@ class ClusterVersionTest {
         assertThat(ClusterVersions.requiredBy(
                         LogEntry.newBuilder().setVersion(2).build()))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void deliveries_ofASession_haveTheLimitOfTheVersion() {
+        Script script =
+                new Script().version(ClusterVersions.MORE_DELIVERIES - 1).play("a open Q queue | a created");
+        script.send(
+                script.session("a"),
+                QueueDsl.put(script.object("Q"), Collections.nCopies(4_001, TestValues.integer(7)), null));
+        script.send(script.session("a"), QueueDsl.receive(script.object("Q"), 4_000, null));
+        script.play("a queue.receive Q | a RESOURCE_EXHAUSTED");
+        script.version(ClusterVersions.MORE_DELIVERIES).play("a queue.receive Q | a got 4001:7*1");
     }
 
     @Test

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.cluster;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.cli.common.ClusterSubcommand;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.TextTable;
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.StateHash;
 import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.server.remote.ClusterConnection;
@@ -12,9 +15,9 @@ import io.holdfast.server.remote.MemberView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
@@ -31,30 +34,47 @@ public final class HashCommand extends ClusterSubcommand {
         try (ClusterConnection cluster = connect()) {
             StateHashTicket ticket = cluster.ticket(PATIENCE);
             ClusterReport report = new ClusterReport(cluster.views(), config());
-            Map<String, String> hashes = new TreeMap<>();
+            Map<String, StateHash> hashes = new LinkedHashMap<>();
             List<MemberView> missing = new ArrayList<>();
-            TextTable table = new TextTable("NODE", "INDEX", "ROWS", "SHA-256");
+            int version = ClusterVersions.FIRST;
             for (MemberView view : report.voters()) {
                 if (view.ready()) {
-                    StateHash hash =
-                            cluster.member(view.name()).call(HASH_PATIENCE, admin -> admin.getStateHash(ticket));
-                    String digits = HexFormat.of().formatHex(hash.getSha256().toByteArray());
-                    hashes.put(view.name(), digits);
-                    table.row(view.name(), hash.getIndex(), hash.getRows(), digits);
+                    hashes.put(
+                            view.name(),
+                            cluster.member(view.name()).call(HASH_PATIENCE, admin -> admin.getStateHash(ticket)));
+                    version = Math.max(
+                            version,
+                            view.status().map(NodeStatus::getClusterVersion).orElse(0));
                 } else {
                     missing.add(view);
                 }
             }
-            print(table, Map.of("index", ticket.getIndex(), "sha256", hashes));
-            return verdict(hashes, missing);
+            HashComparison comparison = new HashComparison(hashes.values(), version);
+            print(ticket, hashes, comparison.usesComparable());
+            return verdict(comparison, missing);
         }
     }
 
-    private static int verdict(Map<String, String> hashes, List<MemberView> missing) {
-        if (Set.copyOf(hashes.values()).size() > 1) {
-            throw new CommandFailedException(
-                    "the states of the nodes differ; this is a bug, so keep the data folders and report it");
+    private void print(StateHashTicket ticket, Map<String, StateHash> hashes, boolean comparable) {
+        TextTable table = new TextTable("NODE", "INDEX", "ROWS", "SHA-256");
+        Map<String, String> digitsByNode = new TreeMap<>();
+        hashes.forEach((node, hash) -> {
+            ByteString sha256 = comparable ? hash.getComparableSha256() : hash.getSha256();
+            String digits = HexFormat.of().formatHex(sha256.toByteArray());
+            digitsByNode.put(node, digits);
+            table.row(node, hash.getIndex(), comparable ? hash.getComparableRows() : hash.getRows(), digits);
+        });
+        print(table, Map.of("index", ticket.getIndex(), "sha256", digitsByNode));
+        if (comparable) {
+            warn("These hashes leave out fields that releases write differently. Cluster version "
+                    + ClusterVersions.EQUAL_REPLICAS + " makes them equal.");
         }
+    }
+
+    private static int verdict(HashComparison comparison, List<MemberView> missing) {
+        comparison.problem().ifPresent(problem -> {
+            throw new CommandFailedException(problem);
+        });
         if (!missing.isEmpty()) {
             throw new CommandFailedException("not compared: " + ClusterConnection.problems(missing));
         }

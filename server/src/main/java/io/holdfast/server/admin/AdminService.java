@@ -47,8 +47,8 @@ import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.StateHashService;
 import io.holdfast.statemachine.SnapshotAnswer;
 import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.store.StateDigest;
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -182,15 +182,19 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         }
         long index = ticket.getIndex();
         StateHashService.Wait wait = now.hashes().at(index, now.info().getLastAppliedIndex());
-        calls.await(
-                caller,
-                () -> wait.hash()
-                        .thenApply(hash -> StateHash.newBuilder()
-                                .setIndex(index)
-                                .setSha256(ByteString.copyFrom(HexFormat.of().parseHex(hash.sha256())))
-                                .setRows(hash.rows())
-                                .build()),
-                answer -> wait.close());
+        calls.await(caller, () -> wait.hash().thenApply(hash -> toMessage(index, hash)), answer -> wait.close());
+    }
+
+    private static StateHash toMessage(long index, StateHashService.Digests digests) {
+        StateHash.Builder hash = StateHash.newBuilder()
+                .setIndex(index)
+                .setSha256(ByteString.fromHex(digests.exact().sha256()))
+                .setRows(digests.exact().rows());
+        StateDigest comparable = digests.comparable();
+        if (comparable != null) {
+            hash.setComparableSha256(ByteString.fromHex(comparable.sha256())).setComparableRows(comparable.rows());
+        }
+        return hash.build();
     }
 
     @Override

@@ -40,17 +40,23 @@ public final class StateHashService {
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicLong generation = new AtomicLong();
     /** Hashes by the index of the entry that requested each. Guarded by this. */
-    private final NavigableMap<Long, CompletableFuture<StateDigest>> begun = new TreeMap<>();
+    private final NavigableMap<Long, CompletableFuture<Digests>> begun = new TreeMap<>();
     /** Waits for hashes of entries that are not applied yet, by the index of the entry. Guarded by this. */
     private final Map<Long, Set<Wait>> waiting = new HashMap<>();
+
+    /**
+     * Hashes of one state.
+     *
+     * @param comparable see {@link StateDigest#comparable}
+     */
+    public record Digests(StateDigest exact, @Nullable StateDigest comparable) {}
 
     /**
      * Wait for a hash.
      *
      * @param hash completes with the hash, or fails if no hash will be computed
      */
-    public record Wait(StateHashService hashes, long index, CompletableFuture<StateDigest> hash)
-            implements AutoCloseable {
+    public record Wait(StateHashService hashes, long index, CompletableFuture<Digests> hash) implements AutoCloseable {
         /** Ends the wait and removes it from the waits of its entry. */
         @Override
         public void close() {
@@ -81,7 +87,7 @@ public final class StateHashService {
      *     without a hash
      */
     public synchronized Wait at(long index, long applied) {
-        CompletableFuture<StateDigest> known = begun.get(index);
+        CompletableFuture<Digests> known = begun.get(index);
         if (known != null) {
             return new Wait(this, index, known);
         }
@@ -92,7 +98,7 @@ public final class StateHashService {
                     CompletableFuture.failedFuture(new IllegalStateException(
                             "this node has no hash of its state at the entry " + index + "; request another hash")));
         }
-        CompletableFuture<StateDigest> hash = new CompletableFuture<>();
+        CompletableFuture<Digests> hash = new CompletableFuture<>();
         Wait wait = new Wait(this, index, hash);
         waiting.computeIfAbsent(index, i -> new HashSet<>()).add(wait);
         return wait;
@@ -135,7 +141,7 @@ public final class StateHashService {
 
     /** Starts to hash the state after an entry. Closes {@code pinned} after reading it. */
     void begin(long index, StoreReader pinned) {
-        CompletableFuture<StateDigest> result = began(index);
+        CompletableFuture<Digests> result = began(index);
         long asOf = generation.get();
         running.incrementAndGet();
         try {
@@ -147,21 +153,21 @@ public final class StateHashService {
         }
     }
 
-    private synchronized CompletableFuture<StateDigest> began(long index) {
-        CompletableFuture<StateDigest> result = new CompletableFuture<>();
+    private synchronized CompletableFuture<Digests> began(long index) {
+        CompletableFuture<Digests> result = new CompletableFuture<>();
         begun.put(index, result);
         while (begun.size() > KEPT) {
             begun.pollFirstEntry();
         }
         Set<Wait> all = waiting.remove(index);
         if (all != null) {
-            CompletableFuture<StateDigest> unused =
+            CompletableFuture<Digests> unused =
                     result.whenComplete((hash, failure) -> all.forEach(wait -> end(wait.hash(), hash, failure)));
         }
         return result;
     }
 
-    private static void end(CompletableFuture<StateDigest> wait, StateDigest hash, @Nullable Throwable failure) {
+    private static void end(CompletableFuture<Digests> wait, Digests hash, @Nullable Throwable failure) {
         if (failure == null) {
             wait.complete(hash);
         } else {
@@ -169,14 +175,14 @@ public final class StateHashService {
         }
     }
 
-    private void compute(StoreReader pinned, long asOf, CompletableFuture<StateDigest> result) {
+    private void compute(StoreReader pinned, long asOf, CompletableFuture<Digests> result) {
         storeInUse.lock();
         try {
             if (asOf != generation.get()) {
                 throw new IllegalStateException("the state was replaced by a snapshot before it was hashed");
             }
             try (pinned) {
-                result.complete(StateDigest.of(pinned));
+                result.complete(new Digests(StateDigest.of(pinned), StateDigest.comparable(pinned)));
             }
         } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);

@@ -55,7 +55,7 @@ class StateHashServiceTest {
         };
     }
 
-    private CompletableFuture<StateDigest> at(long index) {
+    private CompletableFuture<StateHashService.Digests> at(long index) {
         return hashes.at(index, 0).hash();
     }
 
@@ -63,9 +63,9 @@ class StateHashServiceTest {
         store.write(List.of(new Store.Change(new byte[] {1, (byte) key}, new byte[] {(byte) value})));
     }
 
-    private static StateDigest get(CompletableFuture<StateDigest> hash)
+    private static StateDigest get(CompletableFuture<StateHashService.Digests> hash)
             throws ExecutionException, InterruptedException, TimeoutException {
-        return hash.get(10, TimeUnit.SECONDS);
+        return hash.get(10, TimeUnit.SECONDS).exact();
     }
 
     private void awaitClosed(int times) {
@@ -87,7 +87,7 @@ class StateHashServiceTest {
 
     @Test
     void hash_requestedBeforeItsEntry_completesLater() throws Exception {
-        CompletableFuture<StateDigest> asked = at(7);
+        CompletableFuture<StateHashService.Digests> asked = at(7);
         assertThat(asked).isNotDone();
 
         hashes.begin(7, pinned(true));
@@ -105,7 +105,7 @@ class StateHashServiceTest {
 
     @Test
     void replacedStore_failsWaitingHashes() {
-        CompletableFuture<StateDigest> asked = at(7);
+        CompletableFuture<StateHashService.Digests> asked = at(7);
 
         hashes.failAll();
 
@@ -114,7 +114,7 @@ class StateHashServiceTest {
 
     @Test
     void store_thatIsReplaced_isNotReadAnyMore() {
-        CompletableFuture<StateDigest> asked = at(7);
+        CompletableFuture<StateHashService.Digests> asked = at(7);
         storeLock.writeLock().lock();
         try {
             hashes.begin(7, pinned(true));
@@ -142,7 +142,7 @@ class StateHashServiceTest {
 
     @Test
     void oldHashes_areForgotten() throws Exception {
-        CompletableFuture<StateDigest> first = at(1);
+        CompletableFuture<StateHashService.Digests> first = at(1);
         for (int index = 1; index <= 20; index++) {
             hashes.begin(index, pinned(true));
             assertThat(get(at(index))).isEqualTo(StateDigest.of(store));
@@ -157,7 +157,7 @@ class StateHashServiceTest {
 
     @Test
     void hashAboveTheLimit_fails_andItsStateIsClosed() throws Exception {
-        CompletableFuture<StateDigest> waiting = at(5);
+        CompletableFuture<StateHashService.Digests> waiting = at(5);
         storeLock.writeLock().lock();
         try {
             for (int index = 1; index <= 4; index++) {

@@ -266,14 +266,16 @@ public final class BarrierMachine implements KindMachine {
         inspection.setBarrier(state);
     }
 
-    /**
-     * Returns the row of an existing barrier. A row without a number for its rounds gets the barrier's id.
-     */
+    @Override
+    public void restoreWaiter(ApplyContext context, Waiter waiter) {
+        BarrierRow barrier = context.rows().get(Tables.BARRIERS, key(waiter.object()));
+        if (barrier != null) {
+            write(context, waiter.object(), RoundRestoration.withParty(context, barrier, waiter));
+        }
+    }
+
     private static BarrierRow require(ApplyContext context, ObjectId object) {
-        BarrierRow barrier = context.rows().require(Tables.BARRIERS, key(object));
-        return barrier.getRounds() != 0
-                ? barrier
-                : barrier.toBuilder().setRounds(object.value()).build();
+        return RoundRestoration.current(context, object, context.rows().require(Tables.BARRIERS, key(object)));
     }
 
     private static void write(ApplyContext context, ObjectId object, BarrierRow barrier) {

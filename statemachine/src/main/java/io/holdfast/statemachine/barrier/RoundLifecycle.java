@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.barrier;
 
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.BarrierPassed;
@@ -163,6 +164,15 @@ final class RoundLifecycle {
         long filling = runs(barrier) ? barrier.getRound() + 1 : barrier.getRound();
         if (context.rows().get(Tables.BARRIER_ROUNDS, key(barrier, filling)) == null) {
             return barrier; // then later rounds have no row either
+        }
+        if (context.isOfFirstRelease()) { // which took no revision here
+            context.rows()
+                    .scan(
+                            Tables.BARRIER_ROUNDS,
+                            Tables.BARRIER_ROUNDS.key(barrier.getRounds()),
+                            Limits.WAITERS_PER_OBJECT)
+                    .forEach(context.rows()::delete);
+            return barrier;
         }
         context.sweeps().add(Contents.BARRIER_ROUNDS, barrier.getRounds());
         return barrier.toBuilder().setRounds(context.nextRevision()).build();

@@ -41,6 +41,7 @@ public final class ApplyContext {
     private final AccessControl access = new AccessControl(this);
     private final Timers timers = new Timers(this);
     private final DeferredWork deferred = new DeferredWork(this);
+    private final Migration migration = new Migration(this);
 
     private long index;
     private long term;
@@ -70,6 +71,7 @@ public final class ApplyContext {
         result = new ApplyResult(entryIndex);
         budget = entryBudget;
         workLimit = entryBudget.items();
+        rows.setOfFirstRelease(entryBudget.isOfFirstRelease());
     }
 
     /** Writes all changes of the entry to the store, in one batch. */
@@ -83,6 +85,9 @@ public final class ApplyContext {
 
     /** Raises the cluster version to that of the entry. The version never decreases. */
     void raiseVersion(int entryVersion) {
+        if (version() < ClusterVersions.EQUAL_REPLICAS && entryVersion >= ClusterVersions.EQUAL_REPLICAS) {
+            migration.begin();
+        }
         meta.setVersion(Math.max(meta.getVersion(), entryVersion));
         rows.setVersion(version());
     }
@@ -90,6 +95,11 @@ public final class ApplyContext {
     /** Returns the cluster version. A rule that a version adds or changes applies only from that version on. */
     public int version() {
         return ClusterVersions.of(meta.getVersion());
+    }
+
+    /** Returns whether the rules of the first release apply; see {@link Rows#isOfFirstRelease}. */
+    public boolean isOfFirstRelease() {
+        return rows.isOfFirstRelease();
     }
 
     /** Returns the index of the entry. */
@@ -215,6 +225,15 @@ public final class ApplyContext {
 
     DeferredWork deferred() {
         return deferred;
+    }
+
+    Migration migration() {
+        return migration;
+    }
+
+    /** Returns whether the rows are being migrated, so that they may still differ between replicas. */
+    public boolean isMigrating() {
+        return migration.isRunning();
     }
 
     /** Returns the machine of the kind. */

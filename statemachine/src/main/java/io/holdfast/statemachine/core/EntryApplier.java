@@ -102,6 +102,7 @@ public final class EntryApplier {
                 || context.garbage().isRunning()
                 || context.deferred().isPending()
                 || context.access().isRevoking()
+                || Migration.isRunning(meta)
                 || Backlog.length(meta) > 0;
         return isWorkLeft ? 0 : context.timers().earliest();
     }
@@ -120,8 +121,9 @@ public final class EntryApplier {
         listener.onCommitted();
         rows.forgetWorkSince(0); // the leader reads rows between entries, for its gateway
         long now = Math.max(meta.getLogTime(), entry.getTimeNanos());
-        context.begin(index, term, now, meta, new WorkBudget(entry.getWork()));
+        context.begin(index, term, now, meta, WorkBudget.of(entry, meta));
         context.raiseVersion(entry.getVersion());
+        long migrationWork = context.migration().resume();
         context.limitWork(context.budget().timers());
         fireTimers();
         context.deferred().resume();
@@ -130,6 +132,7 @@ public final class EntryApplier {
         context.limitWork(context.budget().items());
         backlog.apply(entry, listener);
         removeUnreachable();
+        rows.spend(migrationWork);
         ApplyResult result = context.commit();
         result.setRevoking(context.access().isRevoking());
         meta = meta(rows);

@@ -151,7 +151,12 @@ final class GarbageCollector {
     private void collect(GarbageRow collection, int share) {
         switch (collection.getPhase()) {
             case NAMES -> roots(Tables.NAMES, row -> row.row().getObject(), Phase.HANDLES, share);
-            case HANDLES -> roots(Tables.HANDLES, row -> row.key().number(1), Phase.OUTCOMES, share);
+            case HANDLES ->
+                roots(
+                        Tables.HANDLES,
+                        row -> row.key().number(1),
+                        context.isOfFirstRelease() ? Phase.TRACE : Phase.OUTCOMES,
+                        share);
             case OUTCOMES -> outcomes(collection, share);
             case TRACE -> trace(share);
             case RECLAIM -> reclaim(collection, share);

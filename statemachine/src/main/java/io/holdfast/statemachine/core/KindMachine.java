@@ -102,6 +102,9 @@ public interface KindMachine {
         throw new IllegalStateException("the " + object + " has no waiters");
     }
 
+    /** Derives from a waiter what the first release did not store for it. The object may be deleted. */
+    default void restoreWaiter(ApplyContext context, Waiter waiter) {}
+
     // Sessions and timers.
 
     /**

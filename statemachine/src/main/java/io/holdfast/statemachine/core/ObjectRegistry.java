@@ -118,7 +118,7 @@ public final class ObjectRegistry {
             return CommandOutcome.decided(false);
         }
         context.rows().delete(Tables.HANDLES, handle);
-        context.sessions().countHandles(context.session(), -1);
+        context.sessions().count(context.session(), handle, -1);
         context.references().release(object);
         return CommandOutcome.decided(true);
     }
@@ -126,7 +126,7 @@ public final class ObjectRegistry {
     /** Creates a handle to the object for the session. */
     void addHandle(SessionId session, ObjectId object) {
         context.rows().insert(Tables.HANDLES, handle(session, object), HandleRow.getDefaultInstance());
-        context.sessions().countHandles(session, +1);
+        context.sessions().count(session, handle(session, object), +1);
     }
 
     private static Key handle(SessionId session, ObjectId object) {

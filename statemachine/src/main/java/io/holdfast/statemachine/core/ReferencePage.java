@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
@@ -52,7 +53,8 @@ public record ReferencePage(
         List<ObjectId> found = new ArrayList<>();
         Key next = from == null || from.compareTo(prefix) < 0 ? prefix : from;
         int rows = 0;
-        for (int bytes = 0; rows < limit && bytes < PAGE_BYTES; ) {
+        int maxBytes = view.isOfFirstRelease() ? Limits.PAGE_BYTES : PAGE_BYTES;
+        for (int bytes = 0; rows < limit && bytes < maxBytes; ) {
             int wanted = Math.min(CHUNK_ROWS, limit - rows);
             List<View.Row<R>> chunk = view.some(table, next, prefix.afterPrefix(), wanted);
             for (View.Row<R> row : chunk) {

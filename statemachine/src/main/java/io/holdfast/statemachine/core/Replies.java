@@ -11,7 +11,9 @@ import io.holdfast.statemachine.core.CommandOutcome.Done;
 import io.holdfast.statemachine.core.CommandOutcome.Parked;
 import io.holdfast.statemachine.core.CommandOutcome.Refused;
 import io.holdfast.statemachine.rows.SessionRow;
+import io.holdfast.statemachine.store.CanonicalRows;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
@@ -42,7 +44,9 @@ public final class Replies {
     boolean admit(SessionId session, SessionRow row, Command command) {
         long sequence = command.getSequence();
         if (sequence <= row.getLastSequence()) {
-            Outcome stored = find(context.rows(), session, sequence);
+            Key key = key(session, sequence);
+            Outcome reply = context.rows().get(Tables.REPLIES, key);
+            Outcome stored = reply == null ? null : content(new View.Row<>(key, reply));
             if (stored != null) {
                 context.result().addCompletion(session, sequence, stored);
             }
@@ -116,8 +120,40 @@ public final class Replies {
     void remove(View.Row<Outcome> row) {
         context.rows().delete(row);
         if (isLarge(row.row())) {
+            long before = context.rows().work();
             context.rows().deleteUnread(Tables.LARGE_REPLIES, largeKey(row.key()));
+            forgetWorkIfMigrating(before);
         }
+    }
+
+    private Outcome content(View.Row<Outcome> reply) {
+        long before = context.rows().work();
+        Outcome outcome = content(context.rows(), reply);
+        forgetWorkIfMigrating(before);
+        return outcome;
+    }
+
+    /** Does not count work for LARGE_REPLIES while other replicas may have the same outcome in REPLIES. */
+    private void forgetWorkIfMigrating(long before) {
+        if (context.isMigrating()) {
+            context.rows().forgetWorkSince(before);
+        }
+    }
+
+    /** Stores an outcome as all replicas do, whichever release has stored it before, and returns it. */
+    Outcome migrate(View.Row<Outcome> row) {
+        Rows rows = context.rows();
+        SessionRow session =
+                rows.get(Tables.SESSIONS, Tables.SESSIONS.key(row.key().number(0)));
+        Outcome outcome = CanonicalRows.of(content(rows, row), session);
+        boolean needsOwnRow = outcome.getSerializedSize() > LARGE_BYTES;
+        if (needsOwnRow) {
+            rows.upsert(Tables.LARGE_REPLIES, largeKey(row.key()), outcome);
+        } else if (isLarge(row.row())) {
+            rows.delete(Tables.LARGE_REPLIES, largeKey(row.key()));
+        }
+        rows.upsert(Tables.REPLIES, row.key(), needsOwnRow ? withoutContent(outcome) : outcome);
+        return outcome;
     }
 
     /**
@@ -139,7 +175,7 @@ public final class Replies {
             for (View.Row<Outcome> row : rows) {
                 next = row.key().next();
                 if (row.row().getDone().hasReturnable()) {
-                    Outcome outcome = content(context.rows(), row);
+                    Outcome outcome = content(row);
                     removeCounted(session, row);
                     context.returnables().takeBack(session, outcome.getDone());
                 }

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.SessionEnded;
@@ -75,6 +76,9 @@ final class SessionTeardown {
             return;
         }
         context.nextRevision();
+        if (context.isOfFirstRelease()) {
+            endWaitsBackwards(session);
+        }
         Key next = end(session, end);
         if (next != null) {
             SessionEndRow rest = end.toBuilder().setFrom(next.toByteString()).build();
@@ -128,6 +132,14 @@ final class SessionTeardown {
                 return null;
             }
             from = holdings;
+        }
+    }
+
+    /** Ends all waits in the order of the first release, which decides the party that breaks a barrier. */
+    private void endWaitsBackwards(SessionId session) {
+        var waits = context.rows().scan(Tables.PARKED, Tables.PARKED.key(session.value()), Limits.WAITS_PER_SESSION);
+        for (int i = waits.size() - 1; i >= 0; i--) {
+            endWait(session, waits.get(i).key());
         }
     }
 

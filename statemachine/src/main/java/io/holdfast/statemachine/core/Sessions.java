@@ -80,7 +80,7 @@ public final class Sessions {
         Key key = Tables.HOLDINGS.key(session.value(), object.value());
         if (context.rows().get(Tables.HOLDINGS, key) == null) {
             context.rows().insertUnread(Tables.HOLDINGS, key, HoldingRow.getDefaultInstance());
-            change(session, row -> row.setHoldings(row.getHoldings() + 1));
+            count(session, key, +1);
         }
     }
 
@@ -90,7 +90,7 @@ public final class Sessions {
         HoldingRow held = context.rows().get(Tables.HOLDINGS, key);
         if (held != null) {
             context.rows().delete(new View.Row<>(key, held));
-            change(session, row -> row.setHoldings(Math.max(0, row.getHoldings() - 1)));
+            count(session, key, -1);
         }
     }
 
@@ -98,7 +98,7 @@ public final class Sessions {
     public @Nullable CommandOutcome holdingRefusal(ObjectId object) {
         SessionId session = context.session();
         SessionRow row = context.rows().require(Tables.SESSIONS, key(session));
-        if (row.getHoldings() < Limits.HOLDINGS_PER_SESSION) {
+        if (row.getHoldings() < Limits.HOLDINGS_PER_SESSION || isCountPending(session)) {
             return null;
         }
         return context.rows().get(Tables.HOLDINGS, Tables.HOLDINGS.key(session.value(), object.value())) != null
@@ -116,9 +116,24 @@ public final class Sessions {
         change(session, row -> row.setWaiting(Math.max(0, row.getWaiting() + change)));
     }
 
-    /** Adds to the number of the session's handles; does nothing if the session has ended. */
-    void countHandles(SessionId session, int change) {
-        change(session, row -> row.setHandles(Math.max(0, row.getHandles() + change)));
+    /**
+     * Counts a row of HOLDINGS or HANDLES that was added or removed. Does nothing if the session has ended, or if the
+     * migration will count the row.
+     */
+    void count(SessionId session, Key counted, int change) {
+        if (context.migration().isAhead(counted)) {
+            return;
+        }
+        change(
+                session,
+                row -> counted.startsWith(Tables.HANDLES.key())
+                        ? row.setHandles(Math.max(0, row.getHandles() + change))
+                        : row.setHoldings(Math.max(0, row.getHoldings() + change)));
+    }
+
+    /** Returns whether the counts of the session may differ between replicas, so that they must decide nothing. */
+    private boolean isCountPending(SessionId session) {
+        return context.migration().isAhead(key(session));
     }
 
     /** Returns why the current session may not have one more handle; null if it may. */
@@ -126,7 +141,7 @@ public final class Sessions {
     CommandOutcome handleRefusal() {
         int handles =
                 context.rows().require(Tables.SESSIONS, key(context.session())).getHandles();
-        return handles < Limits.HANDLES_PER_SESSION
+        return handles < Limits.HANDLES_PER_SESSION || isCountPending(context.session())
                 ? null
                 : CommandOutcome.exhausted(
                         "handles-per-session",

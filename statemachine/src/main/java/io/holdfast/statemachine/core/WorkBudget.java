@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.Rows;
 
 /**
@@ -21,11 +23,39 @@ final class WorkBudget {
      */
     static final long DEFAULT = 50_000;
 
+    /**
+     * Units of an entry of the first release, which had no budget. An entry that is cut takes other revisions than it
+     * took then, so only one that could exhaust the heap is cut.
+     */
+    private static final int FIRST_RELEASE = 2_000_000;
+
     private final long units;
+    private final boolean isOfFirstRelease;
 
     /** @param units as the entry names them; 0: the default */
     WorkBudget(int units) {
+        this(units, false);
+    }
+
+    private WorkBudget(int units, boolean isOfFirstRelease) {
+        this.isOfFirstRelease = isOfFirstRelease;
         this.units = units == 0 ? DEFAULT : Integer.toUnsignedLong(units);
+    }
+
+    /** Returns the budget of an entry, given the state before it. */
+    static WorkBudget of(LogEntry entry, MetaRow before) {
+        return entry.getWork() == 0 && entry.getVersion() == 0 && before.getVersion() == 0
+                ? new WorkBudget(FIRST_RELEASE, true)
+                : new WorkBudget(entry.getWork());
+    }
+
+    boolean isOfFirstRelease() {
+        return isOfFirstRelease;
+    }
+
+    /** Returns the work of a {@link Migration}, which comes in addition to that of the other tasks. */
+    long migration() {
+        return units / 5;
     }
 
     /** Returns the total work, in units, up to which timers fire. */
@@ -45,6 +75,6 @@ final class WorkBudget {
 
     /** Returns the total work up to which unreachable rows are removed, if {@code done} units are done before. */
     long removal(long done) {
-        return Math.max(units, done + units / 5);
+        return isOfFirstRelease ? done + DEFAULT : Math.max(units, done + units / 5);
     }
 }

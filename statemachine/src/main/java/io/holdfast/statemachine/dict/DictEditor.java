@@ -222,7 +222,7 @@ final class DictEditor {
                         from,
                         to,
                         context.affordableRows(ENTRY_WORK, EXPIRED_AT_ONCE),
-                        Limits.KEY_BYTES);
+                        context.isOfFirstRelease() ? Long.MAX_VALUE : Limits.KEY_BYTES);
     }
 
     /** Replaces the timer; 0 disarms it. */

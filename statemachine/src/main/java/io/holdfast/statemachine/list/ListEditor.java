@@ -117,6 +117,9 @@ final class ListEditor {
     }
 
     private boolean fits(long elements, long bytes, int times) {
+        if (context.isOfFirstRelease()) {
+            return true;
+        }
         return elements <= context.affordableRows(1, times * Limits.LIST_PIECE)
                 && bytes <= times * (long) Limits.LIST_PIECE_BYTES
                 && bytes / BYTES_PER_UNIT <= context.affordableRows(1, Integer.MAX_VALUE);
@@ -127,7 +130,7 @@ final class ListEditor {
         long references = removed.stream()
                 .mapToLong(value -> ValueRules.references(value).size())
                 .sum();
-        return references <= context.affordableRows(REFERENCE_WORK, Limits.LIST_PIECE);
+        return context.isOfFirstRelease() || references <= context.affordableRows(REFERENCE_WORK, Limits.LIST_PIECE);
     }
 
     /** Replaces the contents of the list by new ones. Later entries remove the old ones. */

@@ -206,7 +206,8 @@ public final class ListMachine implements KindMachine {
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
         Key elements =
                 Tables.LIST_NODES.key(view.require(Tables.LISTS, key(object)).getContents());
-        if (from == null || from.compareTo(Tables.WAITERS.key().afterPrefix()) < 0) {
+        if (!view.isOfFirstRelease()
+                && (from == null || from.compareTo(Tables.WAITERS.key().afterPrefix()) < 0)) {
             Key waiters = Tables.WAITERS.key(object.value());
             return ReferencePage.of(view, Tables.WAITERS, waiters, from, limit, ListMachine::references)
                     .orThen(elements);

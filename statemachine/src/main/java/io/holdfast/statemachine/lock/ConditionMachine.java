@@ -105,7 +105,7 @@ public final class ConditionMachine implements KindMachine {
                             .build());
             moveNotified(context, object);
         } else {
-            count = Math.min(count, Limits.NOTIFIED_AT_ONCE);
+            count = context.isOfFirstRelease() ? count : Math.min(count, Limits.NOTIFIED_AT_ONCE);
             for (long woken = 0; woken < count; woken++) {
                 notifyNext(context, object);
             }

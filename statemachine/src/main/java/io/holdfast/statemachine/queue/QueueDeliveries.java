@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.QueueItem;
@@ -22,6 +23,9 @@ final class QueueDeliveries {
     /** Rows that are read at once when the deliveries of a session are put back. */
     private static final int CHUNK_ROWS = 64;
 
+    /** Limit of the deliveries of a session before {@link ClusterVersions#MORE_DELIVERIES}. */
+    private static final int EARLIER_LIMIT = 4_000;
+
     private final QueueEditor queue;
     private long added;
     private long addedHead;
@@ -35,17 +39,21 @@ final class QueueDeliveries {
     long remainingFor(SessionId session) {
         QueueConsumerRow consumer = find(session);
         if (consumer == null) {
-            return Limits.DELIVERIES_PER_SESSION;
+            return limit();
         }
-        return consumer.getBytes() < Limits.DELIVERY_BYTES_PER_SESSION
-                ? Limits.DELIVERIES_PER_SESSION - consumer.getCount()
-                : 0;
+        return consumer.getBytes() < Limits.DELIVERY_BYTES_PER_SESSION ? Math.max(0, limit() - consumer.getCount()) : 0;
+    }
+
+    private int limit() {
+        return queue.context.isOfFirstRelease() || queue.context.version() >= ClusterVersions.MORE_DELIVERIES
+                ? Limits.DELIVERIES_PER_SESSION
+                : EARLIER_LIMIT;
     }
 
     CommandOutcome exhausted() {
         return CommandOutcome.exhausted(
                 "deliveries-per-session",
-                "The session has reached the limit of " + Limits.DELIVERIES_PER_SESSION + " deliveries, or of "
+                "The session has reached the limit of " + limit() + " deliveries, or of "
                         + Limits.DELIVERY_BYTES_PER_SESSION
                         + " bytes of deliveries, of this queue. Acknowledge some first.");
     }

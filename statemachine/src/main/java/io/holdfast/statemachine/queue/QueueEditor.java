@@ -156,7 +156,7 @@ final class QueueEditor {
      * @param deliver whether the items become deliveries, which the session acknowledges or returns later
      */
     CommandOutcome take(SessionId session, int requested, boolean deliver) {
-        int max = Math.min(requested, Limits.TAKEN_AT_ONCE);
+        int max = context.isOfFirstRelease() ? requested : Math.min(requested, Limits.TAKEN_AT_ONCE);
         QueueItems.Builder taken = QueueItems.newBuilder();
         long bytes = 0;
         while (taken.getItemsCount() < max && bytes < Limits.PAGE_BYTES && row.getSize() > 0) {

@@ -36,7 +36,9 @@ public final class Rows implements View {
     private final Changes changes = new Changes();
     private final List<Undo> undo = new ArrayList<>();
     private int version = ClusterVersions.FIRST;
+    private boolean isOfFirstRelease;
     private long work;
+    private List<Table<?>> unsized = List.of();
 
     private record Undo(Key key, Changes.@Nullable Change before) {}
 
@@ -71,6 +73,16 @@ public final class Rows implements View {
         return version;
     }
 
+    @Override
+    public boolean isOfFirstRelease() {
+        return isOfFirstRelease;
+    }
+
+    /** Notes whether the first release wrote the entry that begins. */
+    public void setOfFirstRelease(boolean isFirst) {
+        isOfFirstRelease = isFirst;
+    }
+
     /** Sets the cluster version. Tables of later versions cannot be written. */
     public void setVersion(int clusterVersion) {
         version = clusterVersion;
@@ -82,6 +94,15 @@ public final class Rows implements View {
      */
     public long work() {
         return work;
+    }
+
+    /** Counts the rows of these tables as small from now on, because their sizes may differ between replicas. */
+    public void ignoreSizesOf(List<Table<?>> tables) {
+        unsized = tables;
+    }
+
+    private int countedBytes(Table<?> table, int bytes) {
+        return !unsized.isEmpty() && unsized.contains(table) ? 0 : bytes;
     }
 
     /** Adds units for work that does not read or change rows. */
@@ -107,16 +128,16 @@ public final class Rows implements View {
 
     @Override
     public <R extends MessageLite> @Nullable R get(Table<R> table, Key key) {
-        return counted(find(table, key, true));
+        return counted(table, find(table, key, true));
     }
 
     @Override
     public <R extends MessageLite> @Nullable R getOnce(Table<R> table, Key key) {
-        return counted(find(table, key, false));
+        return counted(table, find(table, key, false));
     }
 
-    private <R extends MessageLite> @Nullable R counted(@Nullable R row) {
-        work += row == null ? 1 : readWork(row, row.getSerializedSize());
+    private <R extends MessageLite> @Nullable R counted(Table<R> table, @Nullable R row) {
+        work += row == null ? 1 : readWork(row, countedBytes(table, row.getSerializedSize()));
         return row;
     }
 
@@ -165,14 +186,16 @@ public final class Rows implements View {
                     byte[] row = stored.value();
                     R parsed = table.parse(row);
                     found.add(new Row<>(storedKey, parsed));
-                    bytes += row.length;
-                    work += readWork(parsed, row.length);
+                    int size = countedBytes(table, row.length);
+                    bytes += size;
+                    work += readWork(parsed, size);
                 } else if (change != null) {
                     MessageLite row = changes.require(change).row();
                     if (row != null) {
                         found.add(new Row<>(change, cast(row)));
-                        bytes += row.getSerializedSize();
-                        work += readWork(row, row.getSerializedSize());
+                        int size = countedBytes(table, row.getSerializedSize());
+                        bytes += size;
+                        work += readWork(row, size);
                     }
                 }
                 change = order <= 0 ? next(changed) : change;
@@ -292,11 +315,12 @@ public final class Rows implements View {
         if (table.since() > version) {
             throw new UnsupportedTableException(table, version);
         }
+        work += countedBytes(table, row.getSerializedSize()) / CHANGE_BYTES_PER_UNIT;
         change(key, row, isNew);
     }
 
     private void change(Key key, @Nullable MessageLite row, boolean isNew) {
-        work += CHANGE_WORK + (row == null ? 0 : row.getSerializedSize() / CHANGE_BYTES_PER_UNIT);
+        work += CHANGE_WORK;
         undo.add(new Undo(key, changes.put(key, new Changes.Change(row, isNew))));
     }
 

@@ -31,6 +31,15 @@ public interface View {
     }
 
     /**
+     * Returns whether the first release wrote the entry that is being applied. Later releases have changed some of its
+     * rules within the first version. The entry needs the original ones, because its outcomes were reported, and later
+     * entries name its ids.
+     */
+    default boolean isOfFirstRelease() {
+        return false;
+    }
+
+    /**
      * Returns the first {@code limit} rows from {@code from} (inclusive) to {@code to} (exclusive), in the order of
      * their keys. It returns fewer rows, but at least one, if they have {@code maxBytes} bytes or more.
      */

@@ -197,28 +197,25 @@ class DeliveryTest {
                 b queue.receive Q             | -
                 b queue.receive Q             | -
                 b queue.receive Q 10000       | -
+                b queue.receive Q 10000       | -
+                b queue.receive Q 10000       | -
                 """);
+        script.work(1_000_000);
         List<Value> some = Collections.nCopies(Limits.DELIVERIES_PER_SESSION, TestValues.integer(7));
         script.send(script.session("a"), QueueDsl.put(script.object("Q"), some, null));
-        assertThat(script.applied()
-                        .completions()
-                        .get(2)
-                        .outcome()
-                        .getDone()
-                        .getQueue()
-                        .getItems()
-                        .getItemsCount())
-                .isEqualTo(Limits.DELIVERIES_PER_SESSION - 2);
+        assertThat(script.applied().completions())
+                .map(each -> each.outcome().getDone().getQueue().getItems().getItemsCount())
+                .containsExactly(1, 1, 4_000, 4_000, 1_998, 0);
         script.play("""
                 b queue.receive Q             | b RESOURCE_EXHAUSTED
                 b queue.ack Q 5               | b ok
                 b queue.receive Q             | -
                 b queue.receive Q             | -
                 c queue.receive Q             | -
-                a queue.put Q 8 9             | b got 4001:8*1, b RESOURCE_EXHAUSTED, c got 4002:9*1, a ok
+                a queue.put Q 8 9             | b got 10001:8*1, b RESOURCE_EXHAUSTED, c got 10002:9*1, a ok
                 """);
         List<Long> all =
-                LongStream.rangeClosed(1, 4_001).filter(id -> id != 5).boxed().toList();
+                LongStream.rangeClosed(1, 10_001).filter(id -> id != 5).boxed().toList();
         assertThat(script.call(script.session("b"), QueueDsl.acknowledge(script.object("Q"), all))
                         .getDone()
                         .hasAcknowledged())
