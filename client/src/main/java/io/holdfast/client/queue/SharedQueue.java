@@ -172,7 +172,7 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
      * Receives the first item, which must be acknowledged. Waits without a time limit.
      *
      * @throws InterruptedException if the thread is interrupted before or during the wait; nothing was received
-     * @throws io.holdfast.client.errors.ResourceExhaustedException if this client has 4,000 open deliveries of the
+     * @throws io.holdfast.client.errors.ResourceExhaustedException if this client has 10,000 open deliveries of the
      *     queue
      */
     Delivery<E> receive() throws InterruptedException;
@@ -196,7 +196,7 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
      * Receives the first items with one command. Waits for the first item, at most for the given time.
      *
      * @param max maximum number of items, 1 to 10,000; the result has fewer items if they are large, or if this client
-     *     reaches 4,000 open deliveries of the queue
+     *     reaches 10,000 open deliveries of the queue
      * @return the deliveries; empty if there was no item in time
      * @throws InterruptedException if the thread is interrupted before or during the wait; nothing was received
      */

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * session have no gap, and the client receives the same refusal whenever it sends the command again.
  */
 final class Admission {
-    /** Commands with fewer bytes are below all limits but that of values: each map entry has at least two bytes. */
-    private static final int SMALL_BYTES = 2 * Limits.UPDATE_ENTRIES;
+    /** Commands with fewer bytes are below all limits but that of values: no limit of a count is lower. */
+    private static final int SMALL_BYTES = 4_000;
 
     private final int maxValueBytes;
     private final VersionGate versions;

@@ -232,12 +232,12 @@ class SharedDictTest {
 
     @Test
     void bulkWrites_ofManyParts_takeSeveralCommands() {
-        List<Long> parts = Collections.nCopies(40_000, 1L);
+        List<Long> parts = Collections.nCopies(70_000, 1L);
         var dict = shared.client().dict("many-parts/dict", Long.class, Object.class);
         var list = shared.client().list("many-parts/list", Object.class);
         var queue = shared.client().queue("many-parts/queue", Object.class);
 
-        assertThatThrownBy(() -> dict.update(Map.of(1L, parts, 2L, parts))).hasMessageContaining("65536");
+        assertThatThrownBy(() -> dict.update(Map.of(1L, parts, 2L, parts))).hasMessageContaining("131072");
         dict.putAll(Map.of(1L, parts, 2L, parts));
         list.addAll(List.of(parts, parts));
         queue.addAll(List.of(parts, parts));

@@ -4,7 +4,6 @@ package io.holdfast.client.internal.session;
 import static io.holdfast.protocol.Limits.BULK_VALUES;
 import static io.holdfast.protocol.Limits.FRAME_BYTES;
 import static io.holdfast.protocol.Limits.UPDATE_ENTRIES;
-import static io.holdfast.protocol.Limits.VALUE_PARTS;
 
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.protocol.ValueParts;
@@ -29,6 +28,14 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
      * later ones.
      */
     private static final int GOOD_FRAME_BYTES = 64 << 10;
+
+    /**
+     * Entries of a dict, and parts of values, in each command of an operation that is split. They are below the limits,
+     * so that other clients wait less, and so that nodes of every release accept them.
+     */
+    private static final int GOOD_ENTRIES = 2_000;
+
+    private static final int GOOD_PARTS = 65_536;
 
     static SessionLimits of(Welcome welcome) {
         return new SessionLimits(
@@ -105,7 +112,7 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
      * parts.
      */
     public static long partBytes(Value value) {
-        return (long) ValueParts.of(value) * (FRAME_BYTES / VALUE_PARTS);
+        return (long) ValueParts.of(value) * (FRAME_BYTES / GOOD_PARTS);
     }
 
     /**
@@ -131,9 +138,9 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
         }
     }
 
-    /** Returns whether one command can write these entries of a dict; see {@link #fitsBulk}. */
+    /** Returns whether one command of a split operation should write these entries of a dict; see {@link #fitsBulk}. */
     public boolean fitsUpdate(int entries, long bytes) {
-        return entries <= UPDATE_ENTRIES && fitsBulk(entries, bytes);
+        return entries <= GOOD_ENTRIES && fitsBulk(entries, bytes);
     }
 
     /**
