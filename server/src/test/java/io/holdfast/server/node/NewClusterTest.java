@@ -49,7 +49,7 @@ class NewClusterTest {
 
     @BeforeEach
     void unpack() throws IOException {
-        release = RecordedRelease.unpack(RecordedRelease.all().get(0), folder);
+        release = RecordedRelease.unpack(RecordedRelease.name(2), folder);
         fresh = Configs.of("fresh", folder.resolve("fresh"), 1).node("n1");
     }
 

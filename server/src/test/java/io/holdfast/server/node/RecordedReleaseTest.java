@@ -12,8 +12,10 @@ import io.holdfast.server.raft.LogReplay;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.StateDigest;
 import io.holdfast.statemachine.store.Store;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,20 +25,25 @@ class RecordedReleaseTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @MethodSource("io.holdfast.server.fixture.RecordedRelease#all")
-    void snapshotAndLog_replayToTheRecordedHash(String name) throws Exception {
-        RecordedRelease release = RecordedRelease.unpack(name, folder);
-
-        StateDigest replayed = replay(release, Long.parseLong(release.expected().getProperty("index")));
-
-        assertThat(replayed.sha256())
-                .as("a changed rule needs a new cluster version; see docs/compatibility.md")
-                .isEqualTo(release.expected().getProperty("sha256"));
+    /** Returns the recordings from version 2 on. {@link FirstVersionRecordingTest} has that of version 1. */
+    static Stream<String> recordings() throws IOException {
+        return RecordedRelease.all().stream().filter(name -> !name.equals(RecordedRelease.name(1)));
     }
 
     @ParameterizedTest
-    @MethodSource("io.holdfast.server.fixture.RecordedRelease#all")
+    @MethodSource("recordings")
+    void snapshotAndLog_replayToTheRecordedHash(String name) throws Exception {
+        RecordedRelease release = RecordedRelease.unpack(name, folder);
+
+        StateDigest replayed = replay(release, release.index());
+
+        assertThat(replayed.sha256())
+                .as("a changed rule needs a new cluster version; see docs/compatibility.md")
+                .isEqualTo(release.sha256());
+    }
+
+    @ParameterizedTest
+    @MethodSource("recordings")
     void backup_hasTheStateOfItsIndex(String name) throws Exception {
         RecordedRelease release = RecordedRelease.unpack(name, folder);
         MemoryStore store = new MemoryStore();
@@ -48,16 +55,16 @@ class RecordedReleaseTest {
     }
 
     @ParameterizedTest
-    @MethodSource("io.holdfast.server.fixture.RecordedRelease#all")
+    @MethodSource("recordings")
     void node_startsFromTheFolder(String name) throws Exception {
         RecordedRelease release = RecordedRelease.unpack(name, folder);
         StateHashTicket ticket = StateHashTicket.newBuilder()
-                .setIndex(Long.parseLong(release.expected().getProperty("index")))
+                .setIndex(release.index())
                 .build();
         try (LocalCluster cluster =
                 new LocalCluster(release.configs()).startAll().awaitReady()) {
             assertThat(cluster.admin("n1").getStateHash(ticket).getSha256().toByteArray())
-                    .isEqualTo(HexFormat.of().parseHex(release.expected().getProperty("sha256")));
+                    .isEqualTo(HexFormat.of().parseHex(release.sha256()));
         }
     }
 
