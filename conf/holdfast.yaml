@@ -127,7 +127,7 @@ disk:
 
 # Highest cluster version that the nodes agree to. Keep it at the present version during an upgrade, so that you can
 # return to the old release.
-#max-version: 4
+#max-version: 5
 
 # Metrics for single queues. By default there are none. For example, `queues: jobs/` adds them for the queues among the
 # first 1,000 objects whose names begin with jobs/.

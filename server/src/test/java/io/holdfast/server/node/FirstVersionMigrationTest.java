@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.server.fixture.RecordedRelease;
+import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.core.ApplyListener;
+import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.store.StateDigest;
+import io.holdfast.statemachine.store.Store;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades replicas that start from the snapshots that the first release has written at different positions. */
+class FirstVersionMigrationTest {
+    private static final LogEntry RAISING = LogEntry.newBuilder()
+            .setVersion(ClusterVersions.EQUAL_REPLICAS)
+            .setWork(200)
+            .build();
+
+    @Test
+    void replicas_areComparableBeforeTheMigration_andEqualAfterIt(@TempDir Path folder) throws IOException {
+        RecordedRelease release = RecordedRelease.unpack(RecordedRelease.name(1), folder);
+        List<LogEntry> entries = release.entries();
+        List<Store> replicas = new ArrayList<>(List.of(release.snapshot(0)));
+        release.snapshots().forEach(index -> replicas.add(release.snapshot(index)));
+
+        replicas.forEach(store -> replay(store, entries));
+
+        assertThat(replicas.stream().map(StateDigest::of).distinct()).hasSize(replicas.size());
+        assertThat(replicas.stream().map(StateDigest::comparable).distinct()).singleElement().isNotNull();
+
+        replicas.forEach(FirstVersionMigrationTest::migrate);
+
+        assertThat(replicas.stream().map(StateDigest::of).distinct()).hasSize(1);
+    }
+
+    private static void replay(Store store, List<LogEntry> entries) {
+        try (Kernel kernel = new Kernel(store)) {
+            for (LogEntry entry : entries.subList((int) kernel.appliedIndex(), entries.size())) {
+                kernel.apply(kernel.appliedIndex() + 1, RecordedRelease.TERM, entry, ApplyListener.NONE);
+            }
+        }
+    }
+
+    /** Applies entries until no work is left, each with a new kernel. */
+    private static void migrate(Store store) {
+        for (boolean isUnfinished = true; isUnfinished; ) {
+            try (Kernel kernel = new Kernel(store)) {
+                isUnfinished = kernel.apply(kernel.appliedIndex() + 1, RecordedRelease.TERM, RAISING, ApplyListener.NONE)
+                        .isUnfinished();
+            }
+        }
+    }
+}
