@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +96,7 @@ public final class CollectionCodecs {
 
         @Override
         public Set<T> decode(Value value, int depth) {
-            return Collections.unmodifiableSet(new LinkedHashSet<>(new OfList<>(element).decode(value, depth)));
+            return Collections.unmodifiableSet(DecodedKeys.set(new OfList<>(element).decode(value, depth)));
         }
     }
 
@@ -118,13 +116,13 @@ public final class CollectionCodecs {
             if (!from.hasMap()) {
                 throw PlainCodec.mismatch(from, "a map", null);
             }
-            Map<K, V> decoded = new LinkedHashMap<>();
+            List<K> keys = new ArrayList<>();
+            List<V> values = new ArrayList<>();
             for (MapEntry entry : from.getMap().getEntriesList()) {
-                decoded.put(
-                        Nesting.decode(key, entry.getKey(), depth + 1),
-                        Nesting.decode(value, entry.getValue(), depth + 1));
+                keys.add(Nesting.decode(key, entry.getKey(), depth + 1));
+                values.add(Nesting.decode(value, entry.getValue(), depth + 1));
             }
-            return Collections.unmodifiableMap(decoded);
+            return Collections.unmodifiableMap(DecodedKeys.map(keys, values));
         }
     }
 }

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.dict;
 
+import io.holdfast.client.internal.codec.DecodedKeys;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.PagedRead;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.v1.DictEntries;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
+import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -22,10 +24,13 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
 
     PagedRead<DictEntries, Map<K, V>> copy() {
         return reading(entries -> {
-            Map<K, V> copy = new LinkedHashMap<>();
-            entries.forEachRemaining(
-                    entry -> copy.put(codec.decodeKey(entry.getKey()), codec.decodeValue(entry.getValue())));
-            return copy;
+            List<K> keys = new ArrayList<>();
+            List<V> values = new ArrayList<>();
+            entries.forEachRemaining(entry -> {
+                keys.add(codec.decodeKey(entry.getKey()));
+                values.add(codec.decodeValue(entry.getValue()));
+            });
+            return DecodedKeys.map(keys, values);
         });
     }
 
