@@ -30,6 +30,9 @@ public final class ClusterVersions {
     /** Version from which a session may have {@link Limits#DELIVERIES_PER_SESSION} deliveries of a queue. */
     public static final int MORE_DELIVERIES = 5;
 
+    /** Version from which the parts of the values in a command count as work. */
+    public static final int COUNTED_PARTS = 5;
+
     /** Highest version that this release supports. */
     public static final int LATEST = EQUAL_REPLICAS;
 

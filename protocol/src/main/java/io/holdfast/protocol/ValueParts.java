@@ -36,6 +36,9 @@ public final class ValueParts {
         if (message instanceof Value value) {
             return of(value);
         }
+        if (message instanceof MapEntry entry) { // an update has thousands, and reflection is slow
+            return of(entry.getKey()) + of(entry.getValue());
+        }
         int parts = 0;
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             if (field.getKey().getJavaType() == FieldDescriptor.JavaType.MESSAGE) {

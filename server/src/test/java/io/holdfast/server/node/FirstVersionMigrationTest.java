@@ -34,7 +34,9 @@ class FirstVersionMigrationTest {
         replicas.forEach(store -> replay(store, entries));
 
         assertThat(replicas.stream().map(StateDigest::of).distinct()).hasSize(replicas.size());
-        assertThat(replicas.stream().map(StateDigest::comparable).distinct()).singleElement().isNotNull();
+        assertThat(replicas.stream().map(StateDigest::comparable).distinct())
+                .singleElement()
+                .isNotNull();
 
         replicas.forEach(FirstVersionMigrationTest::migrate);
 
@@ -53,7 +55,8 @@ class FirstVersionMigrationTest {
     private static void migrate(Store store) {
         for (boolean isUnfinished = true; isUnfinished; ) {
             try (Kernel kernel = new Kernel(store)) {
-                isUnfinished = kernel.apply(kernel.appliedIndex() + 1, RecordedRelease.TERM, RAISING, ApplyListener.NONE)
+                isUnfinished = kernel.apply(
+                                kernel.appliedIndex() + 1, RecordedRelease.TERM, RAISING, ApplyListener.NONE)
                         .isUnfinished();
             }
         }

@@ -61,7 +61,8 @@ class FirstVersionRecordingTest {
         Store store = release.snapshot(0);
         try (Kernel kernel = new Kernel(store)) {
             for (RecordedStep step : release.steps()) {
-                kernel.apply(step.index(), RecordedRelease.TERM, entries.get((int) step.index() - 1), ApplyListener.NONE);
+                kernel.apply(
+                        step.index(), RecordedRelease.TERM, entries.get((int) step.index() - 1), ApplyListener.NONE);
 
                 assertThat(kernel.revision())
                         .as("revision after entry %d; ids and tokens are revisions", step.index())

@@ -58,9 +58,8 @@ class RecordedReleaseTest {
     @MethodSource("recordings")
     void node_startsFromTheFolder(String name) throws Exception {
         RecordedRelease release = RecordedRelease.unpack(name, folder);
-        StateHashTicket ticket = StateHashTicket.newBuilder()
-                .setIndex(release.index())
-                .build();
+        StateHashTicket ticket =
+                StateHashTicket.newBuilder().setIndex(release.index()).build();
         try (LocalCluster cluster =
                 new LocalCluster(release.configs()).startAll().awaitReady()) {
             assertThat(cluster.admin("n1").getStateHash(ticket).getSha256().toByteArray())

@@ -11,12 +11,13 @@ import io.holdfast.protocol.v1.Role;
 import io.holdfast.protocol.v1.Token;
 import io.holdfast.protocol.v1.User;
 import io.holdfast.protocol.v1.UserChange;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Applies one change to a copy of the access rules. */
@@ -110,13 +111,14 @@ public final class RulesEditor {
             User owner = before.userOfCertificate(name);
             require(owner == null || owner.getId() == user.getId(), name + " stands for another user already.");
         }
-        List<String> ownRoles =
-                edited(user.getRolesList(), change.getAddRolesList(), change.getRemoveRolesList(), "role");
+        List<String> ownRoles = edited(
+                user.getRolesList(), change.getAddRolesList(), change.getRemoveRolesList(), "role", name -> name);
         List<String> certificates = edited(
                 user.getCertificatesList(),
                 change.getAddCertificatesList(),
                 change.getRemoveCertificatesList(),
-                "certificate");
+                "certificate",
+                name -> name);
         require(ownRoles.size() <= Limits.ROLES_PER_USER, "A user has at most " + Limits.ROLES_PER_USER + " roles.");
         if (change.hasPasswordHash()) {
             user.setPasswordHash(change.getPasswordHash());
@@ -140,7 +142,12 @@ public final class RulesEditor {
         for (Grant grant : added) {
             requireValid(grant);
         }
-        List<Grant> grants = edited(role.getGrantsList(), added, removed, "grant");
+        List<Grant> grants = edited(
+                role.getGrantsList(),
+                added,
+                removed,
+                "grant",
+                grant -> grant.toByteString().toString(StandardCharsets.ISO_8859_1));
         require(
                 grants.size() <= Limits.GRANTS_PER_ROLE,
                 "A role has at most " + Limits.GRANTS_PER_ROLE + " grants. Use prefixes.");
@@ -195,13 +202,17 @@ public final class RulesEditor {
     }
 
     /** Returns a list after a change. Removing a missing element fails, so that a typing error leaves no right. */
-    private static <T> List<T> edited(List<T> list, List<T> added, List<T> removed, String what)
+    private static <T> List<T> edited(
+            List<T> list, List<T> added, List<T> removed, String what, Function<T, String> identity)
             throws InvalidChangeException {
-        Set<T> result = new LinkedHashSet<>(list);
-        require(result.containsAll(removed), "A " + what + " to remove is not there, so nothing was changed.");
-        removed.forEach(result::remove);
-        result.addAll(added);
-        return List.copyOf(result);
+        Map<String, T> result = new LinkedHashMap<>(); // it orders texts with one hash code, but no messages
+        list.forEach(each -> result.putIfAbsent(identity.apply(each), each));
+        require(
+                removed.stream().map(identity).allMatch(result::containsKey),
+                "A " + what + " to remove is not there, so nothing was changed.");
+        removed.forEach(each -> result.remove(identity.apply(each)));
+        added.forEach(each -> result.putIfAbsent(identity.apply(each), each));
+        return List.copyOf(result.values());
     }
 
     private static String newName(String what, String name, Map<String, ?> existing) throws InvalidChangeException {

@@ -4,6 +4,7 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.Kind;
@@ -42,6 +43,11 @@ import java.util.function.Supplier;
  * the node must stop.
  */
 public final class EntryApplier {
+    /** Size from which the parts of a command are counted. To count them would slow down smaller commands. */
+    private static final int COUNTED_BYTES = 1 << 10;
+
+    private static final int PARTS_PER_UNIT = 2;
+
     private final Rows rows;
     private final ApplyContext context;
     private final Backlog backlog;
@@ -183,10 +189,18 @@ public final class EntryApplier {
             return;
         }
         context.beginCommand(session, command.getSequence(), command.getGuardsList());
+        countParts(command);
         long revision = context.nextRevision(); // a grant that the command leads to has a later one
         CommandOutcome outcome = attempt(new Caller(row.getUser(), session.value()), command);
         context.replies().storeAdmitted(session, command.getSequence(), outcome, revision);
         context.endCommand();
+    }
+
+    /** Counts the work to check and compare the values of a command, which it has even if it stores none. */
+    private void countParts(Command command) {
+        if (context.version() >= ClusterVersions.COUNTED_PARTS && command.getSerializedSize() >= COUNTED_BYTES) {
+            rows.spend(ValueParts.in(command) / PARTS_PER_UNIT);
+        }
     }
 
     private void apply(UserRequest request) {

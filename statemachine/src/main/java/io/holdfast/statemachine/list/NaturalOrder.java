@@ -4,7 +4,6 @@ package io.holdfast.statemachine.list;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.Value.KindCase;
-import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,15 +43,18 @@ final class NaturalOrder {
         };
     }
 
+    /** Compares without reading more bytes than the smaller integer has: a sort may compare one with all others. */
     private static int compareIntegers(Value a, Value b) {
-        return a.hasInteger() && b.hasInteger()
-                ? Long.compare(a.getInteger(), b.getInteger())
-                : integer(a).compareTo(integer(b));
+        if (a.hasInteger() && b.hasInteger()) {
+            return Long.compare(a.getInteger(), b.getInteger());
+        }
+        int byLength = Integer.compare(signedLength(a), signedLength(b));
+        return byLength != 0 ? byLength : BY_BYTES.compare(a.getBigInteger(), b.getBigInteger());
     }
 
-    private static BigInteger integer(Value value) {
-        return value.hasInteger()
-                ? BigInteger.valueOf(value.getInteger())
-                : new BigInteger(value.getBigInteger().toByteArray());
+    /** Returns 0 for 64 bits; otherwise the number of bytes, which is the least possible, with the integer's sign. */
+    private static int signedLength(Value integer) {
+        ByteString bytes = integer.getBigInteger();
+        return !bytes.isEmpty() && bytes.byteAt(0) < 0 ? -bytes.size() : bytes.size();
     }
 }

@@ -12,10 +12,11 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of the value model, as {@code values.proto} defines them: validity, equality and references of values. */
@@ -23,8 +24,71 @@ public final class ValueRules {
     /** Maximum number of bits, without the sign, of a number that is sent as {@code integer}. */
     private static final int INTEGER_BITS = 63;
 
-    private static final Comparator<MapEntry> BY_KEY_BYTES = Comparator.comparing(
-            entry -> entry.getKey().toByteString(), ByteString.unsignedLexicographicalComparator());
+    private static final Comparator<SortedEntry> BY_KEY_BYTES =
+            Comparator.comparing(SortedEntry::keyBytes, ByteString.unsignedLexicographicalComparator());
+
+    /**
+     * Entry of a map with the bytes of its key, which are computed once. Keys are ordered and never hashed, because a
+     * caller can choose keys with one hash code.
+     */
+    private record SortedEntry(Value key, Value value, ByteString keyBytes) {
+        SortedEntry(Value key, Value value) {
+            this(key, value, key.toByteString());
+        }
+    }
+
+    /** Finds the first problem of a value. It reads each part once, however deep keys are nested in keys. */
+    private static final class Check {
+        private @Nullable String problem;
+
+        /** Checks a value. Returns its canonical form if it is valid and in a key; otherwise any value. */
+        Value value(Value value, int depthLeft, boolean isInKey) {
+            if (depthLeft == 0) {
+                problem = "its lists and maps are nested deeper than " + Limits.VALUE_DEPTH + " levels";
+                return value;
+            }
+            if (isContainer(value)) {
+                return value.hasList() ? list(value, depthLeft - 1, isInKey) : map(value, depthLeft - 1, isInKey);
+            }
+            problem = scalarProblem(value);
+            return value;
+        }
+
+        Value key(Value key, int depthLeft) {
+            Value canonical = value(key, depthLeft, true);
+            problem = problem != null ? problem : unfitForKey(key);
+            return canonical;
+        }
+
+        private Value list(Value list, int depthLeft, boolean isInKey) {
+            ListValue.Builder canonical = ListValue.newBuilder();
+            for (Value element : list.getList().getElementsList()) {
+                Value checked = value(element, depthLeft, isInKey);
+                if (problem != null) {
+                    return list;
+                }
+                if (isInKey) {
+                    canonical.addElements(checked);
+                }
+            }
+            return isInKey ? list.toBuilder().setList(canonical).build() : list;
+        }
+
+        private Value map(Value map, int depthLeft, boolean isInKey) {
+            Set<SortedEntry> entries = new TreeSet<>(BY_KEY_BYTES);
+            for (MapEntry entry : map.getMap().getEntriesList()) {
+                Value key = key(entry.getKey(), depthLeft);
+                Value value = problem == null ? value(entry.getValue(), depthLeft, isInKey) : entry.getValue();
+                if (problem == null && !entries.add(new SortedEntry(key, value))) {
+                    problem = "a map has two entries with equal keys";
+                }
+                if (problem != null) {
+                    return map;
+                }
+            }
+            return isInKey ? withEntries(map, entries) : map;
+        }
+    }
 
     private ValueRules() {}
 
@@ -50,20 +114,22 @@ public final class ValueRules {
                 yield value.toBuilder().setList(list).build();
             }
             case MAP -> {
-                List<MapEntry> entries = new ArrayList<>();
-                value.getMap()
-                        .getEntriesList()
-                        .forEach(entry -> entries.add(MapEntry.newBuilder()
-                                .setKey(canonical(entry.getKey()))
-                                .setValue(canonical(entry.getValue()))
-                                .build()));
+                List<SortedEntry> entries = new ArrayList<>();
+                for (MapEntry entry : value.getMap().getEntriesList()) {
+                    entries.add(new SortedEntry(canonical(entry.getKey()), canonical(entry.getValue())));
+                }
                 entries.sort(BY_KEY_BYTES);
-                yield value.toBuilder()
-                        .setMap(MapValue.newBuilder().addAllEntries(entries))
-                        .build();
+                yield withEntries(value, entries);
             }
             case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, REFERENCE, OPAQUE, KIND_NOT_SET -> value;
         };
+    }
+
+    private static Value withEntries(Value map, Collection<SortedEntry> entries) {
+        MapValue.Builder sorted = MapValue.newBuilder();
+        entries.forEach(entry ->
+                sorted.addEntries(MapEntry.newBuilder().setKey(entry.key()).setValue(entry.value())));
+        return map.toBuilder().setMap(sorted).build();
     }
 
     /** Returns the bytes of a key. They are equal for equal keys only. */
@@ -73,20 +139,17 @@ public final class ValueRules {
 
     /** Returns why the value is not valid; null if it is. */
     public static @Nullable String problem(Value value) {
-        return problem(value, Limits.VALUE_DEPTH);
+        Check check = new Check();
+        check.value(value, Limits.VALUE_DEPTH, false);
+        return check.problem;
     }
 
-    private static @Nullable String problem(Value value, int depthLeft) {
-        if (depthLeft == 0) {
-            return "its lists and maps are nested deeper than " + Limits.VALUE_DEPTH + " levels";
-        }
+    private static @Nullable String scalarProblem(Value value) {
         return switch (value.getKindCase()) {
             case KIND_NOT_SET -> "a value is missing, or has a type that this version of the server does not know";
             case BIG_INTEGER -> bigIntegerProblem(value.getBigInteger());
-            case LIST -> listProblem(value.getList(), depthLeft - 1);
-            case MAP -> mapProblem(value.getMap(), depthLeft - 1);
             case OPAQUE -> value.getOpaque().getCodec().isEmpty() ? "an opaque value names no codec" : null;
-            case NULL, BOOLEAN, INTEGER, REAL, TEXT, BINARY, REFERENCE -> null;
+            case NULL, BOOLEAN, INTEGER, REAL, TEXT, BINARY, REFERENCE, LIST, MAP -> null;
         };
     }
 
@@ -99,33 +162,6 @@ public final class ValueRules {
             return "the big integer " + number + " fits 64 bits, and must be sent as an integer";
         }
         return number.toByteArray().length == bytes.size() ? null : "a big integer has more bytes than it needs";
-    }
-
-    private static @Nullable String listProblem(ListValue list, int depthLeft) {
-        for (Value element : list.getElementsList()) {
-            String problem = problem(element, depthLeft);
-            if (problem != null) {
-                return problem;
-            }
-        }
-        return null;
-    }
-
-    private static @Nullable String mapProblem(MapValue map, int depthLeft) {
-        Set<Value> keys = new LinkedHashSet<>();
-        for (MapEntry entry : map.getEntriesList()) {
-            String problem = keyProblem(entry.getKey(), depthLeft);
-            if (problem == null) {
-                problem = problem(entry.getValue(), depthLeft);
-            }
-            if (problem == null && !keys.add(canonical(entry.getKey()))) {
-                problem = "a map has two entries with equal keys";
-            }
-            if (problem != null) {
-                return problem;
-            }
-        }
-        return null;
     }
 
     /** Returns the refusal of a key that is too large; null if it is not. */
@@ -142,11 +178,7 @@ public final class ValueRules {
 
     /** Returns why the value is not valid as a key; null if it is. */
     public static @Nullable String keyProblem(Value key) {
-        return keyProblem(key, Limits.VALUE_DEPTH);
-    }
-
-    private static @Nullable String keyProblem(Value key, int depthLeft) {
-        String problem = problem(key, depthLeft);
+        String problem = problem(key);
         return problem != null ? problem : unfitForKey(key);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.access;
 
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors;
@@ -103,6 +104,19 @@ class RightsTest {
             }
         }
         return all;
+    }
+
+    /** So many that quadratic time would be many minutes. */
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void grants_withOneHashCode_areCounted() {
+        root.add("x");
+        String[] grants = IntStream.range(1 << 17, 1 << 18)
+                .mapToObj(i -> "read " + Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB"))
+                .toArray(String[]::new);
+
+        assertThat(root.send(root.id("root"), AccessChange.newBuilder().setGrant(Administrator.role("x", grants))).getRefused().getDetail())
+                .contains("at most 256 grants");
     }
 
     @Test
