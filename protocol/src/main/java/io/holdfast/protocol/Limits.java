@@ -40,8 +40,11 @@ public final class Limits {
     public static final int CURSORS_PER_SESSION = 16;
     /** Maximum number of values in one command. */
     public static final int BULK_VALUES = 10_000;
-    /** Maximum number of dict entries that one command writes. */
-    public static final int UPDATE_ENTRIES = BULK_VALUES;
+    /**
+     * Maximum number of dict entries that one command writes. The state machine first reads each of them. The log of an
+     * older release may contain commands with {@link #BULK_VALUES} entries; they are applied in the same way.
+     */
+    public static final int UPDATE_ENTRIES = 5_000;
     /** Maximum number of items that one command takes from a queue, even if it requests more. */
     public static final int TAKEN_AT_ONCE = 4_000;
 

@@ -210,7 +210,7 @@ enum EntryCase {
         }
         return bed.settle(items);
     }),
-    DICT_UPDATE("update a dict with 10,000 entries", (bed, size) -> {
+    DICT_UPDATE("update a dict with 5,000 entries", (bed, size) -> {
         long session = bed.openSession();
         long dict = bed.openObject(session, dict());
         bed.fill(session, size / 400, i -> Commands.update(dict, i * 4_000L, 4_000));

@@ -168,7 +168,7 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
      * Puts all entries with one command. Other clients see all of them or none.
      *
      * @throws IllegalArgumentException if an entry cannot be stored, or the entries do not fit into one command, which
-     *     carries 10,000 entries, nearly 3 MiB, and 131,072 parts of lists and maps; see {@link #putAll} for more
+     *     carries 5,000 entries, nearly 3 MiB, and 131,072 parts of lists and maps; see {@link #putAll} for more
      * @throws io.holdfast.client.errors.ResourceExhaustedException if the replaced values weigh more than 8 MiB;
      *     nothing was changed
      */

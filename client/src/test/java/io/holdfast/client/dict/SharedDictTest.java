@@ -179,7 +179,7 @@ class SharedDictTest {
         }
         assertThatThrownBy(() -> dict.update(many))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("10000 entries");
+                .hasMessageContaining("5000 entries");
         assertThat(dict).isEmpty();
         dict.putAll(many);
         assertThat(dict.sizeAsLong()).isEqualTo(many.size());

@@ -156,7 +156,9 @@ class AdmissionTest {
     @Test
     void value_withTooManyParts_isRefused_atAnyDepth() {
         Value.Builder most = Value.newBuilder();
-        most.getListBuilder().addAllElements(Collections.nCopies(Limits.VALUE_PARTS, SMALL));
+        most.getListBuilder()
+                .addAllElements(Collections.nCopies(
+                        Limits.VALUE_PARTS, Value.newBuilder().setBoolean(true).build()));
         Value.Builder around = Value.newBuilder();
         around.getMapBuilder().addEntriesBuilder().setKey(SMALL).setValue(most);
         Admission large = new Admission(

@@ -151,12 +151,7 @@ final class GarbageCollector {
     private void collect(GarbageRow collection, int share) {
         switch (collection.getPhase()) {
             case NAMES -> roots(Tables.NAMES, row -> row.row().getObject(), Phase.HANDLES, share);
-            case HANDLES ->
-                roots(
-                        Tables.HANDLES,
-                        row -> row.key().number(1),
-                        context.isOfFirstRelease() ? Phase.TRACE : Phase.OUTCOMES,
-                        share);
+            case HANDLES -> roots(Tables.HANDLES, row -> row.key().number(1), afterHandles(), share);
             case OUTCOMES -> outcomes(collection, share);
             case TRACE -> trace(share);
             case RECLAIM -> reclaim(collection, share);
@@ -165,6 +160,10 @@ final class GarbageCollector {
             case UNRECOGNIZED ->
                 throw new IllegalStateException("this version does not know the phase of the collection");
         }
+    }
+
+    private Phase afterHandles() {
+        return context.isOfFirstRelease() ? Phase.TRACE : Phase.OUTCOMES; // its outcomes have no references
     }
 
     private <R extends MessageLite> void roots(

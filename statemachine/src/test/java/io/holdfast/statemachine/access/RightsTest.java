@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.access;
 
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors;
@@ -38,6 +37,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests the rights for commands and queries. The user o may do everything with the names that the tests use. */
 class RightsTest {
@@ -112,10 +112,13 @@ class RightsTest {
     void grants_withOneHashCode_areCounted() {
         root.add("x");
         String[] grants = IntStream.range(1 << 17, 1 << 18)
-                .mapToObj(i -> "read " + Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB"))
+                .mapToObj(i ->
+                        "read " + Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB"))
                 .toArray(String[]::new);
 
-        assertThat(root.send(root.id("root"), AccessChange.newBuilder().setGrant(Administrator.role("x", grants))).getRefused().getDetail())
+        assertThat(root.send(root.id("root"), AccessChange.newBuilder().setGrant(Administrator.role("x", grants)))
+                        .getRefused()
+                        .getDetail())
                 .contains("at most 256 grants");
     }
 

@@ -29,8 +29,8 @@ final class BugsOfGarbage {
                                 "handles do not keep their objects from being collected",
                                 Invariant.GARBAGE,
                                 "core/GarbageCollector.java",
-                                "roots(Tables.HANDLES, row -> row.key().number(1), Phase.OUTCOMES, share)",
-                                "roots(Tables.HANDLES, row -> row.key().number(0), Phase.OUTCOMES, share)"),
+                                "roots(Tables.HANDLES, row -> row.key().number(1), afterHandles(), share)",
+                                "roots(Tables.HANDLES, row -> row.key().number(0), afterHandles(), share)"),
                         SeededBug.of(
                                 "only the first page of the references of an object is traced",
                                 Invariant.GARBAGE,

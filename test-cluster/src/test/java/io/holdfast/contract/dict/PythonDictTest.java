@@ -131,7 +131,7 @@ class PythonDictTest {
         }
         assertThatThrownBy(() -> dict.update(many))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("10000 entries");
+                .hasMessageContaining("5000 entries");
         assertThat(dict).isEmpty();
         dict.putAll(many);
         assertThat(ofOther.sizeAsLong()).isEqualTo(many.size());

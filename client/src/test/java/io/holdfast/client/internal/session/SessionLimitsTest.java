@@ -60,8 +60,8 @@ class SessionLimitsTest {
         assertThat(SessionLimits.UNKNOWN.fitsUpdate(10, 3 << 20)).isFalse();
         assertThat(SessionLimits.UNKNOWN.fitsUpdate(2_001, 1)).isFalse();
         SessionLimits.UNKNOWN.checkUpdate(10, 3 << 20);
-        SessionLimits.UNKNOWN.checkUpdate(10_000, 1);
-        assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkUpdate(10_001, 1))
+        SessionLimits.UNKNOWN.checkUpdate(5_000, 1);
+        assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkUpdate(5_001, 1))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> limits.checkUpdate(10, 1 << 20)).isInstanceOf(IllegalArgumentException.class);
     }
