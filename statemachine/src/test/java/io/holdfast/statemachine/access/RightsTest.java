@@ -106,7 +106,7 @@ class RightsTest {
         return all;
     }
 
-    /** So many that quadratic time would be many minutes. */
+    /** Sends so many that quadratic time would be many minutes. */
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void grants_withOneHashCode_areCounted() {

@@ -28,7 +28,7 @@ class NaturalOrderTest {
         }
     }
 
-    /** To read the large number for each comparison would copy a terabyte. */
+    /** Compares so often that a read of the large number for each comparison would copy a terabyte. */
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void comparison_readsNoMoreThanTheSmallerInteger() {
