@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.protocol;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.holdfast.protocol.v1.OptionsProto;
@@ -43,14 +44,26 @@ public final class ClusterVersions {
         return Math.max(FIRST, field);
     }
 
-    /** Returns the lowest version that supports all fields that are set in the message, at any depth. */
+    /** Returns the version that the option {@code since} of a field names; {@link #FIRST} if it has none. */
+    public static int since(FieldDescriptor field) {
+        return of(field.getOptions().getExtension(OptionsProto.since));
+    }
+
+    /** Returns the version that the option {@code value_since} of a value names; {@link #FIRST} if it has none. */
+    public static int since(EnumValueDescriptor value) {
+        return of(value.getOptions().getExtension(OptionsProto.valueSince));
+    }
+
+    /** Returns the lowest version that supports all fields and enum values in the message, at any depth. */
     public static int requiredBy(Message message) {
         int required = FIRST;
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
-            required = Math.max(required, field.getKey().getOptions().getExtension(OptionsProto.since));
+            required = Math.max(required, since(field.getKey()));
             for (Object content : field.getValue() instanceof List<?> all ? all : List.of(field.getValue())) {
                 if (content instanceof Message nested) {
                     required = Math.max(required, requiredBy(nested));
+                } else if (content instanceof EnumValueDescriptor value) {
+                    required = Math.max(required, since(value));
                 }
             }
         }

@@ -2,7 +2,6 @@
 package io.holdfast.server.gateway;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.UnknownFieldSet;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.UnknownFields;
 import io.holdfast.protocol.ValueParts;
@@ -72,10 +71,10 @@ final class Admission {
     /** Returns the command for the log, with a refusal in place of its operation. */
     Command refuse(Command command, Refusal refusal) {
         count(refusal);
-        return command.toBuilder()
-                .clearGuards()
+        return Command.newBuilder() // any other field may be one that a member does not know
+                .setSequence(command.getSequence())
+                .addAllAcknowledged(command.getAcknowledgedList())
                 .setRefused(refusal)
-                .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
     }
 

@@ -3,9 +3,11 @@ package io.holdfast.server.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.fixture.Requests;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -25,5 +27,34 @@ class VersionGateTest {
         assertThat(refused.getRefused().getCode()).isEqualTo(RefusalCode.UNSUPPORTED);
         assertThat(refused.getRefused().getDetail()).contains("needs cluster version 2");
         assertThat(admit(command, 2)).isEqualTo(command);
+    }
+
+    @Test
+    void refusal_keepsOnlyTheSequenceAndTheAcknowledgements() {
+        Command.Builder command = Requests.add(7, 1, 1).toBuilder();
+        for (FieldDescriptor field : Command.getDescriptor().getFields()) {
+            if (field.getRealContainingOneof() == null) {
+                Object value = anyValue(command, field);
+                command.setField(field, field.isRepeated() ? List.of(value) : value);
+            }
+        }
+
+        Command refused = admit(command.build(), 1);
+
+        assertThat(refused.getAllFields().keySet())
+                .extracting(FieldDescriptor::getName)
+                .containsExactly("sequence", "acknowledged", "refused");
+        assertThat(refused.getAcknowledgedList()).containsExactly(1L);
+    }
+
+    private static Object anyValue(Command.Builder command, FieldDescriptor field) {
+        return switch (field.getJavaType()) {
+            case LONG -> 1L;
+            case INT -> 1;
+            case BOOLEAN -> true;
+            case STRING -> "text";
+            case MESSAGE -> command.newBuilderForField(field).build();
+            default -> throw new AssertionError("add a value for " + field);
+        };
     }
 }
