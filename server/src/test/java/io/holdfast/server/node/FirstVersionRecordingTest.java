@@ -20,13 +20,15 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests the files of version 1, which has no backups. Later builds write fields for its entries that it does not have,
@@ -40,44 +42,57 @@ class FirstVersionRecordingTest {
     private static final FieldDescriptor DETAIL =
             Refusal.getDescriptor().findFieldByNumber(Refusal.DETAIL_FIELD_NUMBER);
 
-    private static RecordedRelease release;
-    private static Set<String> schema;
+    @TempDir
+    private Path folder;
 
-    @BeforeAll
-    static void unpack(@TempDir Path folder) throws IOException {
-        release = RecordedRelease.unpack(RecordedRelease.name(1), folder);
-        schema = release.schema();
+    private Set<String> schema = Set.of();
+
+    static Stream<String> recordings() throws IOException {
+        return RecordedRelease.all().stream().filter(RecordedRelease::isOfFirstVersion);
     }
 
-    @Test
-    void lastSnapshot_opensWithTheRecordedHash() {
+    @ParameterizedTest
+    @MethodSource("recordings")
+    void lastSnapshot_opensWithTheRecordedHash(String name) throws IOException {
+        RecordedRelease release = RecordedRelease.unpack(name, folder);
+
         assertThat(StateDigest.of(release.snapshot(release.index())).sha256()).isEqualTo(release.sha256());
     }
 
-    @Test
-    void log_replaysToTheRecordedRevisionsAndRows() throws IOException {
+    @ParameterizedTest
+    @MethodSource("recordings")
+    void log_replaysFromEachSnapshotToTheRecordedRevisionsAndRows(String name) throws IOException {
+        RecordedRelease release = RecordedRelease.unpack(name, folder);
+        schema = release.schema();
         List<LogEntry> entries = release.entries();
-        List<Long> snapshots = release.snapshots();
-        Store store = release.snapshot(0);
-        try (Kernel kernel = new Kernel(store)) {
-            for (RecordedStep step : release.steps()) {
-                kernel.apply(
-                        step.index(), RecordedRelease.TERM, entries.get((int) step.index() - 1), ApplyListener.NONE);
+        List<RecordedStep> steps = release.steps();
+        List<Store> replicas = new ArrayList<>(List.of(release.snapshot(0)));
 
+        for (long index : release.snapshots()) {
+            Store recorded = release.snapshot(index);
+            for (Store replica : replicas) {
+                replay(replica, entries, steps.subList(0, (int) index));
+                assertThat(visibleRows(replica))
+                        .as("rows of replica %d after entry %d", replicas.indexOf(replica), index)
+                        .containsExactlyInAnyOrderEntriesOf(visibleRows(recorded));
+            }
+            replicas.add(recorded);
+        }
+    }
+
+    private static void replay(Store store, List<LogEntry> entries, List<RecordedStep> steps) {
+        try (Kernel kernel = new Kernel(store)) {
+            for (int i = (int) kernel.appliedIndex(); i < steps.size(); i++) {
+                kernel.apply(i + 1, RecordedRelease.TERM, entries.get(i), ApplyListener.NONE);
                 assertThat(kernel.revision())
-                        .as("revision after entry %d; ids and tokens are revisions", step.index())
-                        .isEqualTo(step.revision());
-                if (snapshots.contains(step.index())) {
-                    assertThat(visibleRows(store))
-                            .as("rows after entry %d", step.index())
-                            .containsExactlyInAnyOrderEntriesOf(visibleRows(release.snapshot(step.index())));
-                }
+                        .as("revision after entry %d; ids and tokens are revisions", i + 1)
+                        .isEqualTo(steps.get(i).revision());
             }
         }
     }
 
     /** Returns the tables and fields of version 1 that users can see. */
-    private static Map<String, Object> visibleRows(Store store) {
+    private Map<String, Object> visibleRows(Store store) {
         Map<String, Object> rows = new TreeMap<>();
         View view = new SnapshotView(store);
         for (Table<?> table : Tables.all()) {
@@ -89,9 +104,9 @@ class FirstVersionRecordingTest {
         return rows;
     }
 
-    private static Object visible(Object content) {
+    private Object visible(Object content) {
         if (content instanceof List<?> all) {
-            return all.stream().map(FirstVersionRecordingTest::visible).toList();
+            return all.stream().map(this::visible).toList();
         }
         if (!(content instanceof Message message)) {
             return content;

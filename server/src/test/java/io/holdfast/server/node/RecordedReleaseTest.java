@@ -3,75 +3,103 @@ package io.holdfast.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.protocol.v1.StateHashTicket;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.server.backup.BackupFile;
-import io.holdfast.server.fixture.LocalCluster;
+import io.holdfast.server.fixture.LogUsage;
 import io.holdfast.server.fixture.RecordedRelease;
-import io.holdfast.server.raft.ClusterIds;
-import io.holdfast.server.raft.LogReplay;
+import io.holdfast.server.fixture.RecordedStep;
+import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.StateDigest;
 import io.holdfast.statemachine.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HexFormat;
-import java.util.stream.Stream;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every build must open the files of earlier releases, and must apply their logs with the same result. */
+/**
+ * Every build must open the files of earlier releases, and must apply their logs with the same result. {@link
+ * FirstVersionRecordingTest} covers version 1.
+ */
 class RecordedReleaseTest {
+    private static final String CHANGED =
+            "A changed rule or a changed count of work needs a new cluster version; see docs/adding-an-object.md.";
+
     @TempDir
     private Path folder;
 
-    /** Returns the recordings from version 2 on. {@link FirstVersionRecordingTest} has that of version 1. */
-    static Stream<String> recordings() throws IOException {
-        return RecordedRelease.all().stream().filter(name -> !name.equals(RecordedRelease.name(1)));
+    static IntStream versions() {
+        return IntStream.rangeClosed(ClusterVersions.FIRST + 1, ClusterVersions.LATEST);
+    }
+
+    static IntStream completeVersions() {
+        return IntStream.rangeClosed(ClusterVersions.ACCESS_CONTROL, ClusterVersions.LATEST);
+    }
+
+    /** At each snapshot, the replay continues from its files with a new kernel, as after a restart. */
+    @ParameterizedTest
+    @MethodSource("versions")
+    void eachEntry_hasTheRecordedWorkAndHash(int version) throws IOException {
+        RecordedRelease release = unpack(version);
+        List<LogEntry> entries = release.entries();
+        List<RecordedStep> steps = release.steps();
+        long from = 0;
+        for (long to : release.snapshots()) {
+            Store store = release.snapshot(from);
+            try (Kernel kernel = new Kernel(store)) {
+                for (int i = (int) from; i < to; i++) {
+                    LogEntry entry = entries.get(i);
+                    assertThat(RecordedStep.apply(entry, kernel, store))
+                            .as(() -> CHANGED + " The entry of version " + version + " is:\n" + entry)
+                            .isEqualTo(steps.get(i));
+                }
+            }
+            assertThat(StateDigest.of(release.snapshot(to))).isEqualTo(StateDigest.of(store));
+            from = to;
+        }
+        assertThat(from).isEqualTo(entries.size());
     }
 
     @ParameterizedTest
-    @MethodSource("recordings")
-    void snapshotAndLog_replayToTheRecordedHash(String name) throws Exception {
-        RecordedRelease release = RecordedRelease.unpack(name, folder);
+    @MethodSource("versions")
+    void riseFromTheVersionBefore_hasTheRecordedWorkAndHashes(int version) throws IOException {
+        RecordedRelease before = unpack(version - 1);
 
-        StateDigest replayed = replay(release, release.index());
-
-        assertThat(replayed.sha256())
-                .as("a changed rule needs a new cluster version; see docs/compatibility.md")
-                .isEqualTo(release.sha256());
+        assertThat(RecordedStep.rise(before.snapshot(before.middle()), version))
+                .as(CHANGED)
+                .containsExactlyElementsOf(unpack(version).rise());
     }
 
     @ParameterizedTest
-    @MethodSource("recordings")
-    void backup_hasTheStateOfItsIndex(String name) throws Exception {
-        RecordedRelease release = RecordedRelease.unpack(name, folder);
+    @MethodSource("versions")
+    void backup_hasTheRecordedHash(int version) throws IOException {
+        RecordedRelease release = unpack(version);
         MemoryStore store = new MemoryStore();
 
         BackupFile.Summary backup = BackupFile.read(release.backup(), store::write);
 
-        assertThat(StateDigest.of(store))
-                .isEqualTo(replay(release, backup.header().getIndex()));
+        assertThat(backup.header().getClusterVersion()).isEqualTo(version);
+        assertThat(StateDigest.of(store).sha256()).isEqualTo(release.sha256());
     }
 
+    /** Several tables have rows only while an entry has left work to later ones, so the log also has such cuts. */
     @ParameterizedTest
-    @MethodSource("recordings")
-    void node_startsFromTheFolder(String name) throws Exception {
-        RecordedRelease release = RecordedRelease.unpack(name, folder);
-        StateHashTicket ticket =
-                StateHashTicket.newBuilder().setIndex(release.index()).build();
-        try (LocalCluster cluster =
-                new LocalCluster(release.configs()).startAll().awaitReady()) {
-            assertThat(cluster.admin("n1").getStateHash(ticket).getSha256().toByteArray())
-                    .isEqualTo(HexFormat.of().parseHex(release.sha256()));
-        }
+    @MethodSource("completeVersions")
+    void log_usesEveryFieldAndTableOfItsVersion(int version) throws IOException {
+        RecordedRelease release = unpack(version);
+
+        Set<String> unused = LogUsage.unusedBy(release.entries());
+        unused.retainAll(release.schema());
+
+        assertThat(unused).as("unused by the log of version %d", version).isEmpty();
     }
 
-    private StateDigest replay(RecordedRelease release, long index) throws Exception {
-        try (DataFolder data = DataFolder.open(release.configs().node("n1"));
-                Store store = LogReplay.open(
-                        ClusterIds.group("recorded", data.cluster()), data.path(), index, folder.resolve("replayed"))) {
-            return StateDigest.of(store);
-        }
+    private RecordedRelease unpack(int version) throws IOException {
+        return RecordedRelease.unpack(RecordedRelease.name(version), folder.resolve("version-" + version));
     }
 }

@@ -34,7 +34,8 @@ public final class Table<R extends MessageLite> {
         return name;
     }
 
-    int since() {
+    /** Returns the first cluster version that has this table. */
+    public int since() {
         return since;
     }
 

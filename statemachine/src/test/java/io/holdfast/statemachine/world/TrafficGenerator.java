@@ -65,6 +65,11 @@ final class TrafficGenerator {
         return limitsWork;
     }
 
+    /** Returns whether clients of this world send many commands at once. Then its entries limit their work, too. */
+    boolean isCrowded() {
+        return crowded;
+    }
+
     /** Returns the work budget of the next entry; 0 if it has none. */
     int work() {
         if (limitsWork && random.oneIn(30)) {

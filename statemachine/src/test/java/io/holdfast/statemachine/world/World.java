@@ -106,6 +106,18 @@ public final class World {
         }
     }
 
+    /** Returns the log of the first world from that seed on that has crowds and small budgets. It does not end. */
+    static List<Replica.Logged> crowdedLog(long seed, int steps) {
+        World world = new World(seed);
+        if (!world.traffic.isCrowded()) {
+            return crowdedLog(seed + 1, steps);
+        }
+        for (int step = 0; step < steps; step++) {
+            world.step(world.traffic.next());
+        }
+        return world.log;
+    }
+
     /** World whose entries limit their work. Worlds of other seeds rarely do so, and are skipped. */
     public static final class Limited {
         private Limited() {}

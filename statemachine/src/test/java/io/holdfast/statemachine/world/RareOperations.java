@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Outcome;
+import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Reply;
+
+/** The part of a recording with the operations, fields and tables that a {@link World} uses rarely or never. */
+final class RareOperations {
+    private final RecordingLog log;
+    private final long session;
+
+    RareOperations(RecordingLog log) {
+        this.log = log;
+        this.session = log.open(0);
+    }
+
+    void append() {
+        values();
+        arrays();
+        queue();
+        waits();
+        lockAndCondition();
+        barrier();
+        refusals();
+        longList();
+        accessRules();
+    }
+
+    private void values() {
+        String put = "dict { object: " + open("rare/dict", "dict {}") + " put { key { text: 'key' } value ";
+        String all = "elements { null: NULL_VALUE } elements { boolean: true } elements { real: 0.5 }"
+                + " elements { big_integer: '\\001\\000\\000\\000\\000\\000\\000\\000\\000' } elements { binary: 'b' }"
+                + " elements { opaque { codec: 'codec' payload: 'p' } }"
+                + " elements { map { entries { key { text: 'k' } value { integer: 1 } } } }";
+        done(put + "{ list { " + all + " } } } }");
+        done(put + "{ text: '" + "large ".repeat(3_000) + "' } } }");
+        done(put + "{ integer: 0 } } }"); // its outcome has the large value
+    }
+
+    private void arrays() {
+        open("rare/text", "array { typecode: 'u' initial { text: 'text' } }");
+        open("rare/reals", "array { typecode: 'd' initial { reals { values: 0.5 } } }");
+        open("rare/unsigned", "array { typecode: 'Q' initial { unsigned { values: 1 } } }");
+        String array = "array { object: " + open("rare/array", "array { typecode: 'q' length: 2000 }");
+        done(array + " set { index: 1 value { integer: 1 } } }");
+        done(array + " compare_and_set { index: 1 expected { integer: 1 } update { integer: 2 } } }");
+        done(array + " get_and_add { index: 1 delta { integer: 1 } } }");
+        done(array + " add_and_get { index: -1 delta { integer: 1 } } }");
+        done(array + " get_and_set { index: 1 value { integer: 0 } } }");
+        done(array + " set_range { slice { start: 1023 stop: 1025 } cells { integers { values: [1, 2] } } } }");
+    }
+
+    private void queue() {
+        long dead = open("rare/dead", "queue {}");
+        String parameters = "queue { maxsize: 9 max_deliveries: 1 dead_letter: " + dead + " }";
+        String queue = "queue { object: " + open("rare/queue", parameters);
+        done(queue + " put { " + "values { integer: 1 } ".repeat(6) + "timeout_nanos: 1 owner_tag: 1 } }");
+        done(queue + " get { max: 2 deliver: true timeout_nanos: 1 owner_tag: 1 } }");
+        done(queue + " ack { ids: 1 } }");
+        done(queue + " nack { ids: 2 } }");
+        done(queue + " get { max: 1 } }");
+        done(queue + " task_done { count: 1 } }");
+        done(queue + " remove { value { integer: 1 } after: 4 } }");
+        done(queue + " remove_item { id: 4 } }");
+        done(queue + " clear {} }");
+        done(queue + " join { timeout_nanos: 0 owner_tag: 1 } }");
+        done(queue + " shutdown { immediate: true } }");
+    }
+
+    private void waits() {
+        String wait = "{ timeout_nanos: 0 owner_tag: 1 } }";
+        done("event { object: " + open("rare/event", "event {}") + " wait " + wait);
+        done("latch { object: " + open("rare/latch", "latch { count: 1 }") + " wait " + wait);
+        String semaphore = "semaphore { object: " + open("rare/semaphore", "semaphore { permits: 1 bounded: true }");
+        done(semaphore + " acquire { permits: 1 owner_tag: 1 } }");
+    }
+
+    private void lockAndCondition() {
+        long lock = open("rare/rlock", "rlock { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_WAIT }");
+        String owner = " owner_tag: 1 token: " + token(done("lock { object: " + lock + " acquire { owner_tag: 1 } }"));
+        String condition = "condition { object: " + open("rare/condition", "condition { lock: " + lock + " }") + owner;
+        done(condition + " notify { count: 1 } }");
+        done(condition + " notify { all: true } }");
+        done("lock { object: " + lock + " release {" + owner + " } }");
+    }
+
+    private void barrier() {
+        String barrier = "barrier { object: " + open("rare/barrier", "barrier { parties: 1 timeout_nanos: 9 }");
+        done(barrier + " wait {} }");
+        Reply run = done(barrier + " wait { has_action: true } }");
+        done(barrier + " action_done { failed: true round: "
+                + run.getBarrier().getRunAction().getRound() + " } }");
+        done(barrier + " reset {} }");
+        done(barrier + " abort {} }");
+    }
+
+    /** The leader writes a refusal in place of a command that it does not admit. */
+    private void refusals() {
+        for (RefusalCode code : RefusalCode.values()) {
+            if (code != RefusalCode.UNRECOGNIZED) {
+                log.send(session, "refused { code: " + code + " }");
+            }
+        }
+        String owner = "{ session: 1 tag: 2 client_name: 'client' host: 'host' }";
+        log.send(
+                session,
+                "refused { code: DEADLOCK detail: 'detail' bound: 'bound' waited: true holder " + owner
+                        + " deadlock { object: 1 name: 'lock' waited_nanos: 1 held_nanos: 2 waiter " + owner
+                        + " holder " + owner + " } }");
+    }
+
+    /** After the repetition, commands to the list take several entries. */
+    private void longList() {
+        String list = "list { object: " + open("rare/list", "list {}");
+        done(list + " extend { values { integer: 3 } values { integer: 1 } values { integer: 2 } } }");
+        done(list + " arrange { order: [2, 0, 1] } }");
+        done(list + " keep { kept: '\\007' } }");
+        done(list + " set { index: 1 value { integer: 3 } expected { integer: 3 } } }");
+        done(list + " repeat { times: " + Limits.LIST_PIECE / 2 + " } }");
+        done(list + " sort { descending: true } }");
+        done(list + " reverse {} }");
+        done(list + " remove { value { integer: 3 } } }");
+        done(list + " delete_slice { slice { step: 9 } } }");
+        done(list + " clear {} }");
+    }
+
+    private void accessRules() {
+        long root = log.request(0, "access { add_user { name: 'root' password_hash: 'hash' } }");
+        log.request(0, "access { add_role: 'workers' }");
+        log.request(0, "access { add_role: 'admins' }");
+        log.request(0, "access { grant { name: 'admins' grants { right: RIGHT_ADMIN prefix: true } } }");
+        for (String right : new String[] {"READ", "WRITE", "CREATE", "MANAGE"}) {
+            log.request(0, "access { grant { name: 'workers' " + grant(right) + " } }");
+        }
+        long ann = log.request(
+                0, "access { add_user { name: 'ann' add_certificates: 'CN=ann' add_roles: ['workers', 'admins'] } }");
+        log.request(0, "access { change_user { name: 'ann' remove_certificates: 'CN=ann' remove_roles: 'admins' } }");
+        long token = log.request(
+                0,
+                "access { add_token { user: 'ann' ttl_millis: 1000 description: 'job' digest: 'd' now_millis: 1 } }");
+        long lock = open("rare/lock", "lock { lock_delay_nanos: 1 }");
+        log.request(0, "access { enable: true }"); // ends the waits of the world, whose sessions have no user
+        loseRight(root, log.open(ann), lock);
+        log.request(root, "access { revoke_token: " + token + " }");
+        log.request(root, "access { remove_role: 'admins' }");
+        log.request(root, "access { remove_user: 'ann' }");
+        log.request(root, "access { enable: false }");
+    }
+
+    /** Lets a session wait many times, so that the revocation of its right takes several entries. */
+    private void loseRight(long root, long worker, long lock) {
+        String acquire = "lock { object: " + lock + " acquire { timeout_nanos: 1000000 } }";
+        long token = token(log.send(worker, acquire).getDone());
+        for (int i = 0; i < 40; i++) {
+            log.send(worker, acquire);
+        }
+        log.send(worker, "open { name: 'denied' parameters { event {} } }");
+        log.request(root, "force_release { lock: " + lock + " token: " + token + " }");
+        log.request(root, "access { revoke { name: 'workers' " + grant("WRITE") + grant("MANAGE") + " } }");
+    }
+
+    private static long token(Reply acquired) {
+        return acquired.getLock().getAcquired().getToken();
+    }
+
+    private static String grant(String right) {
+        return "grants { right: RIGHT_" + right + " name: 'rare/' prefix: true } ";
+    }
+
+    private long open(String name, String parameters) {
+        return done("open { name: '" + name + "' parameters { " + parameters + " } }")
+                .getOpened()
+                .getObject();
+    }
+
+    private Reply done(String command) {
+        Outcome outcome = log.send(session, command);
+        assertThat(outcome.hasDone()).as("%s: %s", command, outcome).isTrue();
+        return outcome.getDone();
+    }
+}
