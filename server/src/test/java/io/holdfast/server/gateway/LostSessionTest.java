@@ -127,9 +127,11 @@ class LostSessionTest {
         FakeClient impatient = new FakeClient();
         Successor next = new Successor();
 
-        SessionStream abandoned = connect(impatient, lost);
-        abandoned.onError(new IllegalStateException("the client does not wait any longer"));
-        connect(next, lost);
+        synchronized (leader) { // no entry is applied meanwhile, so the first connection is not welcomed
+            SessionStream abandoned = connect(impatient, lost);
+            abandoned.onError(new IllegalStateException("the client does not wait any longer"));
+            connect(next, lost);
+        }
 
         eventually("it is welcomed", PATIENCE, () -> !next.frames.isEmpty());
         assertThat(next.frames.get(0).hasWelcome()).isTrue();
