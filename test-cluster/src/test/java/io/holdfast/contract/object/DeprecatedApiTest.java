@@ -45,7 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Uses the deprecated types and methods as a program of the first release does. */
-@SuppressWarnings("deprecation")
+// The waits have their own loops, and each test has its own lock.
+@SuppressWarnings({"deprecation", "WaitNotInLoop", "LockNotBeforeTry"})
 class DeprecatedApiTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
