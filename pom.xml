@@ -133,7 +133,7 @@
     <unit.tags>!(cluster | nightly)</unit.tags>
     <it.tags>smoke</it.tags>
 
-    <!-- Number of JVMs that run the test classes of a module. Modules whose tests mostly wait have two. -->
+    <!-- Number of JVMs that run the test classes of a module. Modules that others wait for have two. -->
     <test.forks>1</test.forks>
 
     <!-- Phases that the profile 'quick' sets to none; a plugin bound to none is not even downloaded. -->
@@ -533,7 +533,7 @@
               <include>**/*Test.java</include>
             </includes>
             <groups>${unit.tags}</groups>
-            <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
+            <argLine>@{coverage.options} -Xmx1g -XX:+UseSerialGC ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
               <holdfast.fork>${surefire.forkNumber}</holdfast.fork>

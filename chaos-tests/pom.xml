@@ -18,6 +18,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- A test of package bounds that is named without -Pnightly uses smaller sizes. -->
     <bounds.sizes>small</bounds.sizes>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
@@ -114,6 +115,8 @@
       <id>nightly</id>
       <properties>
         <bounds.sizes>full</bounds.sizes>
+        <!-- These tests limit the pauses of nodes, so no other cluster may run beside them. -->
+        <test.forks>1</test.forks>
       </properties>
     </profile>
   </profiles>

@@ -17,6 +17,7 @@
   <properties>
     <!-- Short runs are over before C2 has paid for itself. For long ones of World: -Dworld.jit= -->
     <world.jit>-XX:TieredStopAtLevel=1</world.jit>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

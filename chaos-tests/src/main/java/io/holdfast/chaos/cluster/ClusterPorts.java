@@ -18,6 +18,11 @@ public final class ClusterPorts {
     private static final int LAST = 29_999;
     private static final int ATTEMPTS = 10_000;
 
+    /** JVMs that run tests side by side use different ports, because the port of a stopped node seems to be free. */
+    private static final int SHARES = 4;
+
+    private static final int SHARE = Integer.getInteger("holdfast.fork", 0) % SHARES;
+
     private static int last = new Random().nextInt(FIRST, LAST);
 
     private ClusterPorts() {}
@@ -26,7 +31,7 @@ public final class ClusterPorts {
     public static synchronized int next() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             last = last == LAST ? FIRST : last + 1;
-            if (isFree(last)) {
+            if (last % SHARES == SHARE && isFree(last)) {
                 return last;
             }
         }

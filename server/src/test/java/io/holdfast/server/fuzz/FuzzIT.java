@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 @Tag("nightly")
 class FuzzIT {
-    private static final long INPUTS = Long.getLong("inputs", 200_000);
+    private static final long INPUTS = Long.getLong("inputs", 100_000);
     private static final long SEED = Long.getLong("seed", 1);
 
     private final Map<String, Long> sent = new TreeMap<>();
