@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,10 +43,22 @@ class RecordedReleaseTest {
         return IntStream.rangeClosed(ClusterVersions.ACCESS_CONTROL, ClusterVersions.LATEST);
     }
 
-    /** At each snapshot, the replay continues from its files with a new kernel, as after a restart. */
+    /** Hashes take most of the time of a replay. */
     @ParameterizedTest
     @MethodSource("versions")
-    void eachEntry_hasTheRecordedWorkAndHash(int version) throws IOException {
+    void eachEntry_hasTheRecordedWork_andEach16thTheRecordedHash(int version) throws IOException {
+        replay(version, 16);
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void eachEntry_hasTheRecordedHash(int version) throws IOException {
+        replay(version, 1);
+    }
+
+    /** Replays a log. At each snapshot, it continues from its files with a new kernel, as after a restart. */
+    private void replay(int version, int entriesPerHash) throws IOException {
         RecordedRelease release = unpack(version);
         List<LogEntry> entries = release.entries();
         List<RecordedStep> steps = release.steps();
@@ -54,9 +68,11 @@ class RecordedReleaseTest {
             try (Kernel kernel = new Kernel(store)) {
                 for (int i = (int) from; i < to; i++) {
                     LogEntry entry = entries.get(i);
-                    assertThat(RecordedStep.apply(entry, kernel, store))
+                    RecordedStep step = steps.get(i);
+                    Supplier<String> hash = i % entriesPerHash == 0 ? () -> RecordedStep.hash(store) : step::hash;
+                    assertThat(RecordedStep.apply(entry, kernel, hash))
                             .as(() -> CHANGED + " The entry of version " + version + " is:\n" + entry)
-                            .isEqualTo(steps.get(i));
+                            .isEqualTo(step);
                 }
             }
             assertThat(StateDigest.of(release.snapshot(to))).isEqualTo(StateDigest.of(store));
