@@ -36,6 +36,18 @@ public final class MemberCommand extends CommandGroup {
         return "; the members are " + String.join(", ", change.getMembersList());
     }
 
+    /** Command that makes a node a member. */
+    private abstract static class Admission extends ClusterSubcommand {
+        /** Waits for the new member, which notices the change after the leader. The next command may need it. */
+        final void awaitReady(String node) {
+            try (ClusterConnection cluster = connect()) {
+                if (!cluster.awaitReady(node, PATIENCE)) {
+                    warn(node + " is a member, but is not ready yet. 'holdfast status' shows the reason.");
+                }
+            }
+        }
+    }
+
     @Command(
             name = "list",
             description = "Shows the members of the Raft group, and how far each lags behind the leader.")
@@ -60,7 +72,7 @@ public final class MemberCommand extends CommandGroup {
                 "Adds a node. It catches up as a learner, and then becomes a voter.",
                 "First start the node with an empty data folder, and with a configuration that lists it and the members."
             })
-    static final class Add extends ClusterSubcommand {
+    static final class Add extends Admission {
         @Parameters(index = "0", paramLabel = "NODE", description = "The name of the node.")
         private String node = "";
 
@@ -84,6 +96,9 @@ public final class MemberCommand extends CommandGroup {
                     .setAddress(at.toString())
                     .build();
             MemberChanged change = callLeader(CHANGE_PATIENCE, admin -> admin.addMember(request));
+            if (change.getChanged()) {
+                awaitReady(node);
+            }
             return print(
                     node + (change.getChanged() ? " was added" : " is a member already") + members(change), change);
         }
@@ -122,7 +137,7 @@ public final class MemberCommand extends CommandGroup {
                 "Replaces a member that has lost its data.",
                 "First start a node with the same name and an empty data folder. A majority of the members must run."
             })
-    static final class Replace extends ClusterSubcommand {
+    static final class Replace extends Admission {
         @Parameters(index = "0", paramLabel = "NODE", description = "The member to replace.")
         private String node = "";
 
@@ -145,6 +160,9 @@ public final class MemberCommand extends CommandGroup {
                     .setAddress(at.map(Endpoint::toString).orElse(""))
                     .build();
             MemberReplaced replaced = callLeader(CHANGE_PATIENCE, admin -> admin.replaceMember(request));
+            if (!replaced.getRemovedPeer().isEmpty()) {
+                awaitReady(node);
+            }
             return print(
                     replaced.getRemovedPeer().isEmpty()
                             ? node + " is a member with its present data folder (" + replaced.getAddedPeer()

@@ -198,6 +198,18 @@ public final class ClusterConnection implements AutoCloseable {
         }
     }
 
+    /** Waits until a node is ready, and returns whether it became ready in time. */
+    public boolean awaitReady(String node, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (views().stream().noneMatch(view -> view.name().equals(node) && view.ready())) {
+            if (System.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            sleep(POLL_MILLIS);
+        }
+        return true;
+    }
+
     /** Returns why there is no leader, and what to do. */
     public static String noLeader(List<MemberView> views) {
         return views.stream().allMatch(view -> view.status().isEmpty())
