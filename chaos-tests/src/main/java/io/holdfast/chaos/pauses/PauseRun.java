@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Suspends all nodes (SIGSTOP) until a client that holds a lock has lost its session, and resumes them. The nodes still
@@ -92,7 +91,7 @@ public final class PauseRun {
                 PATIENCE,
                 () -> client.state() == ConnectionState.LOST ? Optional.of(true) : Optional.empty(),
                 () -> "the client's session is " + client.state());
-        CompletableFuture<@Nullable LockHandle> again = lock.tryAcquireAsync(Duration.ZERO);
+        var again = lock.tryAcquireAsync(Duration.ZERO); // JDK 17 and 25 read different nullness for its type
         CompletableFuture<Long> lockedAt = again.thenApply(handle -> System.nanoTime());
         CompletableFuture<Object> answeredAt = CompletableFuture.anyOf(
                 bystanders.stream().map(PauseRun::answerTime).toArray(CompletableFuture<?>[]::new));
