@@ -32,6 +32,7 @@
     <module>server</module>
     <module>client</module>
     <module>test-cluster</module>
+    <module>contract-tests</module>
     <module>cli</module>
     <module>chaos-tests</module>
     <module>bench/driver</module>
@@ -130,7 +131,7 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
 
     <!-- The first tier of tests, as JUnit's tag expressions; docs/testing.md explains the tiers. -->
-    <unit.tags>!(cluster | nightly)</unit.tags>
+    <unit.tags>!(slow | nightly)</unit.tags>
     <it.tags>smoke</it.tags>
 
     <!-- Number of JVMs that run the test classes of a module. Modules that others wait for have two. -->
@@ -677,11 +678,11 @@
   </build>
 
   <profiles>
-    <!-- mvn -Pcluster verify: the second tier of tests, without the first. -->
+    <!-- mvn -Pslow verify: the second tier of tests, without the first. -->
     <profile>
-      <id>cluster</id>
+      <id>slow</id>
       <properties>
-        <unit.tags>cluster</unit.tags>
+        <unit.tags>slow</unit.tags>
         <it.tags>!(smoke | nightly)</it.tags>
       </properties>
     </profile>

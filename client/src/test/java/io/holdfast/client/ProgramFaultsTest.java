@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class ProgramFaultsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
+    @Tag("slow")
     void stackOverflow_endsTheCall_andNeitherTheSessionNorOtherCalls(
             String name, Function<HoldfastClient, Runnable> prepare) throws Exception {
         try (FakeCluster cluster = new FakeCluster(1);

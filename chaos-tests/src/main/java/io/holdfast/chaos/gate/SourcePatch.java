@@ -37,10 +37,7 @@ public record SourcePatch(String file, String text, String instead) {
      * @throws IOException if a text does not occur exactly once, or if the result does not compile
      */
     public static Path compile(List<SourcePatch> patches, Path folder) throws IOException {
-        Map<String, String> sources = new TreeMap<>();
-        for (SourcePatch patch : patches) {
-            sources.put(patch.file, patch.applyTo(sources.getOrDefault(patch.file, patch.original())));
-        }
+        Map<String, String> sources = apply(patches);
         Path classes = Files.createDirectories(folder.resolve("classes"));
         List<String> arguments = new ArrayList<>(List.of(
                 "-proc:none",
@@ -65,6 +62,19 @@ public record SourcePatch(String file, String text, String instead) {
             throw new IOException("The planted bug does not compile: " + messages.toString(StandardCharsets.UTF_8));
         }
         return classes;
+    }
+
+    /**
+     * Returns the patched sources by their paths.
+     *
+     * @throws IOException if a text does not occur exactly once
+     */
+    static Map<String, String> apply(List<SourcePatch> patches) throws IOException {
+        Map<String, String> sources = new TreeMap<>();
+        for (SourcePatch patch : patches) {
+            sources.put(patch.file, patch.applyTo(sources.getOrDefault(patch.file, patch.original())));
+        }
+        return sources;
     }
 
     private String original() throws IOException {

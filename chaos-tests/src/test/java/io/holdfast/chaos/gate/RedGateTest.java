@@ -7,6 +7,7 @@ import io.holdfast.chaos.checker.Checker;
 import io.holdfast.chaos.part.Parts;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,15 @@ class RedGateTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("io.holdfast.chaos.gate.RedGate#all")
-    void gate_matchesTheSources_andHasAValidPlan(RedGate gate, @TempDir Path folder) throws IOException {
-        assertThat(SourcePatch.compile(gate.patches(), folder)).isNotEmptyDirectory();
+    void gate_matchesTheSources_andHasAValidPlan(RedGate gate) throws IOException {
+        assertThat(SourcePatch.apply(gate.patches())).isNotEmpty();
         assertThat(gate.plan(1).workloads()).containsExactly(gate.workload());
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("io.holdfast.chaos.gate.RedGate#all")
+    @Tag("slow")
+    void gate_compiles(RedGate gate, @TempDir Path folder) throws IOException {
+        assertThat(SourcePatch.compile(gate.patches(), folder)).isNotEmptyDirectory();
     }
 }

@@ -12,9 +12,11 @@ import java.util.Collections;
 import java.util.Map;
 import junit.framework.TestResult;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs Guava's test suite for {@link java.util.concurrent.ConcurrentMap}. */
+@Tag("slow")
 class SharedDictContractTest {
 
     @Test

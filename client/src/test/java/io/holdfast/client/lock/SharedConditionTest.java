@@ -18,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -273,6 +274,7 @@ class SharedConditionTest {
     }
 
     @Test
+    @Tag("slow")
     void signal_ofMoreWaitersThanOneCommandWakes_goesOnUntilTheCountOrNoWaiterIsLeft() throws Exception {
         List<CompletableFuture<Void>> waits = manyWaits(4_500);
         SharedCondition othersCondition = others.condition("condition");
@@ -291,6 +293,7 @@ class SharedConditionTest {
     }
 
     @Test
+    @Tag("slow")
     void signal_whenTheLockIsLostBetweenItsCommands_fails_andThoseOfTheFirstStayAwake() throws Exception {
         List<CompletableFuture<Void>> waits = manyWaits(2_500);
         SharedCondition othersCondition = others.condition("condition");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests gRPC health and reflection on real nodes. */
 @Timeout(120)
-@Tag("cluster")
+@Tag("slow")
 class StandardServicesTest {
     @Test
     void node_reportsItsHealth_andListsItsServices(@TempDir Path folder) throws Exception {

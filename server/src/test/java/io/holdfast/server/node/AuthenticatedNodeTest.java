@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a real node with TLS and authentication from outside. The user ann has no role. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("cluster")
+@Tag("slow")
 class AuthenticatedNodeTest {
     private static final String PASSWORD = "planted-password";
     private static final String[] CONFIRMED = {"Holdfast-Confirm", "yes"};

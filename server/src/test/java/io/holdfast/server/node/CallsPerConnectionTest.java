@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limit of concurrent calls of one connection ({@link Node#CALLS_PER_CONNECTION}). */
-@Tag("cluster")
+@Tag("slow")
 class CallsPerConnectionTest {
     private static final long PATIENCE_SECONDS = 30;
 

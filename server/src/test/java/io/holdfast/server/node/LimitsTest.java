@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limits that clients reach in a cluster of one real node. */
-@Tag("cluster")
+@Tag("slow")
 class LimitsTest {
     private static final int CONNECTIONS = 5;
     private static final Duration PATIENCE = Duration.ofSeconds(20);

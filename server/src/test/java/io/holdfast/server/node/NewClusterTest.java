@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the refusals of restore and recovery, and their repetition from the folders that a crash leaves. */
-@Tag("cluster")
+@Tag("slow")
 class NewClusterTest {
     private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
 

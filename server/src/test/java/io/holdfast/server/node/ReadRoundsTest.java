@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests linearizable reads that need no log entry, on three nodes. */
 @Timeout(120)
-@Tag("cluster")
+@Tag("slow")
 class ReadRoundsTest {
     private static final int READS = 500;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the end of sessions without keep-alives or without a connection, with a real node and short leases. */
-@Tag("cluster")
+@Tag("slow")
 class SessionExpiryTest {
     private static final Duration TTL = Duration.ofMillis(1_500);
     private static final Duration GRACE = Duration.ofSeconds(1);

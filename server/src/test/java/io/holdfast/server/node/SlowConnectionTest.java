@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a client that does not read loses its TCP connection, so that the node releases the buffers of this
  * connection.
  */
-@Tag("cluster")
+@Tag("slow")
 class SlowConnectionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int VALUE_BYTES = 900 << 10;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests three Raft members without gateways. No pulse is in flight here, which would hide a bug of the rounds. */
 @Timeout(120)
-@Tag("cluster")
+@Tag("slow")
 class RaftGroupTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

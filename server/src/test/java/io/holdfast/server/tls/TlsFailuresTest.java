@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Presents bad certificates from both ends of each port of a real node, and reads the reason at both ends. */
 @Timeout(120)
-@Tag("cluster")
+@Tag("slow")
 class TlsFailuresTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final List<String> HOSTS = List.of("127.0.0.1");

@@ -24,6 +24,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -261,6 +262,7 @@ class GarbageCollectorTest {
     }
 
     @Test
+    @Tag("slow")
     void chain_ofManyObjects_goesInBoundedSteps() {
         List<ObjectId> chain =
                 new ArrayList<>(List.of(script.openObject(script.session("a"), "root", DictDsl.PARAMETERS)));

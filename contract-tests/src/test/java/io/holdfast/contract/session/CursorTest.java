@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that reads of several pages return the state at one instant, while the data and the leader change. */
-@Tag("cluster")
+@Tag("slow")
 class CursorTest {
     /** Number of entries: two pages, but one command. */
     private static final int ENTRIES = 1_100;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that clients notice a change of the leader only by the time that their calls take. */
-@Tag("cluster")
+@Tag("slow")
 class LeaderChangeTest {
     private static final int CHANGES = 2;
 

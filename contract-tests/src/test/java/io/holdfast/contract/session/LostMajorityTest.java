@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Tests the loss of two of three nodes for some time. Clients with a long TTL keep everything, clients with a short one
  * lose their sessions, and both are notified.
  */
-@Tag("cluster")
+@Tag("slow")
 class LostMajorityTest {
     private static final Duration SHORT = Duration.ofSeconds(6);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the death of a process that owns something of every kind: an RLock with several holds, permits, and places at a
  * barrier and in a condition. Others get all of it within the grace period.
  */
-@Tag("cluster")
+@Tag("slow")
 class LostOwnerTest {
     private static final Duration GRACE = Duration.ofSeconds(1);
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests a process that waits for something of every kind, and is killed before it receives any of it. It is frozen
  * first, so the cluster grants everything before it notices.
  */
-@Tag("cluster")
+@Tag("slow")
 class LostTakerTest {
     private static final LockOptions NOBODYS_LOCK = LockOptions.DEFAULT.ownedByNobody();
     private static final SemaphoreOptions NOBODYS_PERMITS = SemaphoreOptions.DEFAULT.ownedByNobody();

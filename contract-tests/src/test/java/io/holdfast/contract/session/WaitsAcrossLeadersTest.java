@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that waits for a condition, for permits and at a barrier continue when the leader changes. */
 @SuppressWarnings({"LockNotBeforeTry", "WaitNotInLoop"}) // single waits are tested
-@Tag("cluster")
+@Tag("slow")
 class WaitsAcrossLeadersTest {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -87,6 +88,7 @@ class ProgramFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void stackOverflow_inACallOfAnyKind_leavesTheSessionAndEveryObjectWhole() throws Exception {
         String name = shared.name();
         try (HoldfastClient client = shared.cluster().connect()) {

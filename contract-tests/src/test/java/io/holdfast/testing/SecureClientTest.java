@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Java client against a node with TLS and authentication. */
 @Timeout(120)
-@Tag("cluster")
+@Tag("slow")
 class SecureClientTest {
     @RegisterExtension
     static final HoldfastExtension holdfast =

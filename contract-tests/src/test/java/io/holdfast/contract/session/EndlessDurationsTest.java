@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that the client accepts Java's longest duration wherever it accepts a duration. */
 @Timeout(60)
-@Tag("cluster")
+@Tag("slow")
 class EndlessDurationsTest {
     private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 

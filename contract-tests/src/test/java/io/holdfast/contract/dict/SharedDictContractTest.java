@@ -17,6 +17,8 @@ import junit.framework.TestSuite;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs the whole suite of guava-testlib for {@link java.util.concurrent.ConcurrentMap}: general purpose, in the order
@@ -27,6 +29,7 @@ class SharedDictContractTest {
     static final SharedCluster shared = new SharedCluster();
 
     @TestFactory
+    @Execution(ExecutionMode.CONCURRENT)
     DynamicNode concurrentMap() {
         TestSuite suite = ConcurrentMapTestSuiteBuilder.using(new Generator())
                 .named("SharedDict")

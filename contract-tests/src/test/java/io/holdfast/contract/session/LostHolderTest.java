@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that others get the locks of a killed or frozen client in time, and that its later writes have no effect. */
-@Tag("cluster")
+@Tag("slow")
 class LostHolderTest {
     private static final Duration TTL = Duration.ofSeconds(30);
     private static final Duration SHORT_TTL = Duration.ofSeconds(4);

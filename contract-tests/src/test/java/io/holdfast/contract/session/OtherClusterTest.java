@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests that the objects of one cluster have no effect in another one with the same ids. */
 @Timeout(120)
-@Tag("cluster")
+@Tag("slow")
 class OtherClusterTest {
     private static final Duration SHORT = Duration.ofMillis(1);
     private static final int THEIRS = 100;
