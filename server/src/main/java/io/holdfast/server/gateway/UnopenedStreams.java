@@ -53,7 +53,7 @@ final class UnopenedStreams {
      * @param now by {@link System#nanoTime}
      */
     void add(Stream stream, long now) {
-        Stream oldest = addAndFindExcess(stream, now);
+        Stream oldest = addAndRemoveExcess(stream, now);
         if (oldest != null) {
             refuse(
                     oldest,
@@ -63,10 +63,12 @@ final class UnopenedStreams {
         }
     }
 
-    private @Nullable Stream addAndFindExcess(Stream stream, long now) {
+    private @Nullable Stream addAndRemoveExcess(Stream stream, long now) {
         synchronized (streams) {
             streams.put(stream, now);
-            return streams.size() > limit ? streams.keySet().iterator().next() : null;
+            Stream oldest = streams.size() > limit ? streams.keySet().iterator().next() : null;
+            streams.remove(oldest); // otherwise other threads would choose it too, until it has ended
+            return oldest;
         }
     }
 

@@ -75,6 +75,17 @@ class UnopenedStreamsTest {
     }
 
     @Test
+    void streamThatIsStillEnding_isNotChosenAgain() {
+        List<String> ended = new ArrayList<>();
+        for (String name : List.of("first", "second", "third", "fourth")) {
+            streams.add(detail -> ended.add(name), 0);
+        }
+
+        assertThat(ended).containsExactly("first", "second");
+        assertThat(used()).isEqualTo(2);
+    }
+
+    @Test
     void streamWithoutAMessage_isEndedOnce_afterFiveSeconds() {
         Silent first = new Silent(0);
         Silent second = new Silent(1);
