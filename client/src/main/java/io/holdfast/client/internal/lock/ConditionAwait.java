@@ -3,7 +3,9 @@ package io.holdfast.client.internal.lock;
 
 import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.LeaseLostException;
+import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.PermissionDeniedException;
+import io.holdfast.client.errors.ServerFaultException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.WaitCommand;
@@ -13,6 +15,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ConditionCommand;
 import io.holdfast.protocol.v1.ConditionWait;
 import io.holdfast.protocol.v1.ConditionWoken;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,9 @@ final class ConditionAwait {
     private final SharedMutex facade;
     private final LockRequests lock;
     private final long owner;
+
+    /** The token of the hold before the wait. */
+    private final long token;
     /**
      * The owner's hold of the lock. Null if this client knows of none; the cluster then decides whether the owner holds
      * the lock.
@@ -33,11 +39,12 @@ final class ConditionAwait {
     private volatile @Nullable LockHold holding;
 
     ConditionAwait(SharedMutex facade, LockRequests lock) {
-        LockHold current = lock.current();
+        LockHold current = lock.followingWait();
         this.facade = facade;
         this.lock = lock;
         this.holding = current;
         this.owner = current == null ? lock.owner() : current.owner();
+        this.token = current == null ? LockRequests.ANY_GRANT : current.token();
     }
 
     /** Creates a command of the condition with the owner and the token of the lock. */
@@ -46,18 +53,18 @@ final class ConditionAwait {
         return ConditionCommand.newBuilder()
                 .setObject(condition)
                 .setOwnerTag(owner)
-                .setToken(held == null ? LockRequests.ANY_GRANT : held.token());
+                .setToken(held != null && held.isOwned() ? token : LockRequests.ANY_GRANT);
     }
 
     /**
      * Returns the executor for commands of the lock's holder.
      *
-     * @throws LeaseLostException if the lock was lost with its session
+     * @throws LeaseLostException if the client knows that the lock was lost
      */
     CommandExecutor executor() {
         LockHold held = holding;
         if (held != null && held.isLost()) {
-            throw lock.lost(held.token(), "The session that held it was lost.");
+            throw lock.lost(held.token(), held.loss());
         }
         return held != null && held.isOwned() ? lock.executor().boundTo(held.session()) : lock.executor();
     }
@@ -89,14 +96,14 @@ final class ConditionAwait {
                 woken -> giveBack());
     }
 
-    private void woken(long token, Session session) {
+    private void woken(long newToken, Session session) {
         LockHold held = holding;
         if (held == null) {
-            held = lock.held(owner, token, session);
+            held = lock.held(owner, newToken, session);
             held.handleFor(facade, 0, lock);
             holding = held;
         } else {
-            held.resume(token);
+            held.resume(newToken);
             lock.heldLocks().add(held);
         }
     }
@@ -109,24 +116,65 @@ final class ConditionAwait {
         }
     }
 
-    /** Handles the failure of a wait. Returns the exception for the caller. */
+    /** Handles the failure of a wait, and may ask the cluster for that. Returns the exception for the caller. */
     RuntimeException failed(RuntimeException e) {
-        LockHold held = holding;
-        if (held != null) {
-            boolean isRevoked = e instanceof PermissionDeniedException denied && denied.hasWaited();
-            if (isRevoked || e instanceof SessionLostException || e instanceof ClientClosedException) {
-                held.lose();
-                lock.heldLocks().add(held);
-            } else {
-                keepLock();
-            }
+        if (!leavesLockUnknown(e)) {
+            return failedClearly(e);
         }
+        try {
+            settle(lock.executor().query(lock.isCurrent(token)), e);
+        } catch (RuntimeException unanswered) {
+            giveUp(e);
+        }
+        return e;
+    }
+
+    /** Handles the failure of a wait like {@link #failed}, without blocking. */
+    CompletableFuture<RuntimeException> failedAsync(RuntimeException e) {
+        if (!leavesLockUnknown(e)) {
+            return CompletableFuture.completedFuture(failedClearly(e));
+        }
+        return lock.executor().queryAsync(lock.isCurrent(token)).handle((isCurrent, unanswered) -> {
+            if (unanswered == null) {
+                settle(isCurrent, e);
+            } else {
+                giveUp(e);
+            }
+            return e;
+        });
+    }
+
+    /** Returns whether the cluster reports this failure both before and after a wait has released the lock. */
+    private boolean leavesLockUnknown(RuntimeException e) {
+        return holding != null && (e instanceof ObjectDeletedException || e instanceof ServerFaultException);
+    }
+
+    private RuntimeException failedClearly(RuntimeException e) {
+        boolean isLost = (e instanceof PermissionDeniedException denied && denied.hasWaited())
+                || e instanceof SessionLostException
+                || e instanceof ClientClosedException
+                || e instanceof IllegalMonitorStateException;
+        settle(!isLost, e);
         return refused(e);
     }
 
-    /**
-     * Marks the lock as held again, because the wait did not begin, or only the cluster knows the state of the lock.
-     */
+    private void settle(boolean isHeld, RuntimeException failure) {
+        LockHold held = holding;
+        if (isHeld) {
+            keepLock();
+        } else if (held != null) {
+            held.lose(token, "A wait for a condition has failed: " + failure.getMessage());
+            lock.heldLocks().add(held); // so that unlock() reports the loss
+        }
+    }
+
+    /** Ends a hold whose state the cluster does not report. The release has no effect if the wait has begun. */
+    private void giveUp(RuntimeException failure) {
+        settle(false, failure);
+        abandon();
+    }
+
+    /** Marks the lock as held again, because the wait did not begin. */
     void keepLock() {
         LockHold held = holding;
         if (held != null) {
@@ -138,7 +186,13 @@ final class ConditionAwait {
     /** Returns the exception for the caller after a refusal. If the caller should hold the lock, it has lost it. */
     RuntimeException refused(RuntimeException e) {
         LockHold held = holding;
-        return held != null && e instanceof IllegalMonitorStateException ? lock.lost(held.token(), e.getMessage()) : e;
+        if (held == null || !(e instanceof IllegalMonitorStateException)) {
+            return e;
+        }
+        if (!held.isWaiting()) {
+            held.lose(token, String.valueOf(e.getMessage()));
+        }
+        return held.isOwned() ? lock.lost(token, e.getMessage()) : e;
     }
 
     /**

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.lock;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeldLocks {
     private final Map<Key, LockHold> current = new ConcurrentHashMap<>();
+
+    /**
+     * The grants of locks without an owner. Another client may release them, so they are kept only as long as the
+     * application has their handle.
+     */
+    private final Set<LockHold> unowned = Collections.newSetFromMap(new WeakHashMap<>());
 
     /**
      * Key of a lock and an owner. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
@@ -40,11 +51,31 @@ public final class HeldLocks {
      * Adds a hold, unless there is a newer one. Several threads process replies, so an older grant can arrive later.
      */
     LockHold add(LockHold held) {
+        if (!held.isOwned()) {
+            synchronized (unowned) {
+                unowned.add(held);
+            }
+            return held;
+        }
         return current.merge(key(held), held, (a, b) -> a.token() >= b.token() ? a : b);
     }
 
     void remove(LockHold gone) {
-        current.remove(key(gone), gone);
+        if (gone.isOwned()) {
+            current.remove(key(gone), gone);
+        } else {
+            synchronized (unowned) {
+                unowned.remove(gone);
+            }
+        }
+    }
+
+    /** Returns the newest grant of a lock without an owner, or null if there is none or it is known to be lost. */
+    @Nullable
+    LockHold unowned(long lock) {
+        synchronized (unowned) {
+            return newest(unowned, lock).filter(LockHold::isHeld).orElse(null);
+        }
     }
 
     /** Returns the hold of an owner, or null if it does not hold the lock. */
@@ -56,10 +87,11 @@ public final class HeldLocks {
     /** Returns the newest hold of any owner, or null if there is none. */
     @Nullable
     LockHold newest(long lock) {
-        return current.values().stream()
-                .filter(held -> held.lockId() == lock)
-                .max(Comparator.comparingLong(LockHold::token))
-                .orElse(null);
+        return newest(current.values(), lock).orElse(null);
+    }
+
+    private static Optional<LockHold> newest(Collection<LockHold> holds, long lock) {
+        return holds.stream().filter(held -> held.lockId() == lock).max(Comparator.comparingLong(LockHold::token));
     }
 
     private static Key key(LockHold held) {

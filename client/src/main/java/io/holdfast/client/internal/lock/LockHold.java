@@ -28,6 +28,7 @@ final class LockHold {
     private final Deque<RemoteLockHandle> handles = new ArrayDeque<>();
     private volatile long token;
     private volatile Phase phase = Phase.HELD;
+    private volatile @Nullable String loss;
 
     /**
      * Creates the hold for a grant, without a handle.
@@ -69,7 +70,13 @@ final class LockHold {
         return phase == Phase.WAITING;
     }
 
-    /** Returns whether the lock was lost with its session. */
+    /** Returns why the lock was lost, as a sentence. */
+    String loss() {
+        String known = loss;
+        return known != null ? known : "The session " + session.id() + " that held it was lost.";
+    }
+
+    /** Returns whether the lock was lost, with its session or in a wait for a condition. */
     boolean isLost() {
         return phase == Phase.LOST || (owned && session.state() == SessionState.LOST);
     }
@@ -111,23 +118,29 @@ final class LockHold {
 
     // ---- waits for a condition -----------------------------------------------------------------------
 
-    void beginWait() {
+    synchronized void beginWait() {
         phase = Phase.WAITING;
     }
 
     /** Marks the lock as held again, with a new token. */
-    void resume(long newToken) {
+    synchronized void resume(long newToken) {
+        loss = null;
         token = newToken;
         phase = Phase.HELD;
     }
 
     /** Marks the lock as held again, with the same token. */
-    void resume() {
-        phase = Phase.HELD;
+    synchronized void resume() {
+        if (phase == Phase.WAITING) {
+            phase = Phase.HELD;
+        }
     }
 
-    /** Marks the lock as lost, because it was not granted again after the wait. */
-    void lose() {
-        phase = Phase.LOST;
+    /** Marks the lock as lost, unless the wait of another thread has replaced this token meanwhile. */
+    synchronized void lose(long lostToken, String why) {
+        if (token == lostToken) {
+            loss = why;
+            phase = Phase.LOST;
+        }
     }
 }

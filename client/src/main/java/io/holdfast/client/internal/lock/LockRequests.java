@@ -5,9 +5,12 @@ import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
+import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.LockAcquire;
@@ -93,6 +96,19 @@ final class LockRequests {
         return own != null || reentrant ? own : heldLocks.newest(object.id());
     }
 
+    /** Returns the hold whose handles follow a wait of the caller for a condition. */
+    @Nullable
+    LockHold followingWait() {
+        return owned ? current() : heldLocks.unowned(object.id());
+    }
+
+    /** Returns a query whether the token is the current one of the lock. */
+    TypedQuery<Boolean> isCurrent(long token) {
+        TypedQuery<LockInfo> inspection = Inspections.of(object.id(), LockKind.KIND);
+        return new TypedQuery<>(
+                inspection.query(), inspection.reader().andThen(lock -> lock.held() && lock.token() == token));
+    }
+
     /** Returns the number of the caller's holds, as far as this client knows. */
     int holds() {
         LockHold own = heldLocks.of(object.id(), owner());
@@ -122,13 +138,9 @@ final class LockRequests {
                 });
     }
 
-    /**
-     * Records a grant that has no handle yet. A grant without an owner is not recorded, because any client can release
-     * it.
-     */
+    /** Records a grant that has no handle yet. */
     LockHold held(long tag, long token, Session session) {
-        LockHold granted = new LockHold(object.id(), tag, owned, token, session);
-        return owned ? heldLocks.join(granted) : granted;
+        return heldLocks.join(new LockHold(object.id(), tag, owned, token, session));
     }
 
     void unlock() {
@@ -137,7 +149,11 @@ final class LockRequests {
         if (handle != null) {
             handle.release();
         } else {
+            LockHold unowned = owned ? null : heldLocks.unowned(object.id());
             executor.execute(releaseCommand(owner(), ANY_GRANT));
+            if (unowned != null) {
+                heldLocks.remove(unowned); // its handle must not follow a later wait
+            }
         }
     }
 

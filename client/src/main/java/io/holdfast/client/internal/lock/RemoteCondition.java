@@ -189,7 +189,11 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         } else if (error instanceof RuntimeException e
                 && !(e instanceof CancellationException)
                 && !(e instanceof CallbackRejectedException)) {
-            result.completeExceptionally(waiting.failed(e));
+            CompletableFuture<Void> unused = waiting.failedAsync(e).thenAccept(failure -> {
+                if (!result.completeExceptionally(failure)) {
+                    waiting.giveBack();
+                }
+            });
         } else {
             result.completeExceptionally(error);
         }

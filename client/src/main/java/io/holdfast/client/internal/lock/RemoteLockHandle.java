@@ -137,9 +137,9 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
             throw new IllegalMonitorStateException("Lock " + label() + " was already released by this handle (token "
                     + token() + "). Release each grant once.");
         }
-        if (holding.isLost()) {
+        if (holding.isLost() && holding.isOwned()) { // a lock without an owner can outlive a failed wait
             ended();
-            throw lost("The session " + holding.session().id() + " that held it was lost.");
+            throw lost(holding.loss());
         }
     }
 
