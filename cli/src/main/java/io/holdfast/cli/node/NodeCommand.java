@@ -4,6 +4,7 @@ package io.holdfast.cli.node;
 import io.holdfast.cli.common.ConfigOption;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.ReleaseVersion;
+import io.holdfast.cli.common.Signal;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.Ports;
@@ -43,7 +44,7 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() throws NodeStartException, InterruptedException {
         NodeLog log = new NodeLog();
         log.apply(config.read().logging());
-        HangUp.handle(() -> log.reload(config.file()));
+        Signal.named("HUP").ifPresent(hangUp -> hangUp.handle(() -> log.reload(config.file())));
         NodeConfig node = ConfigReader.read(config.file(), name);
         Ports.requireFree(node.self());
         if (whileStdinOpen) {

@@ -4,17 +4,49 @@ package io.holdfast.cli.object;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * Process that must not outlive a lock.
- *
- * @param killAfter time between SIGTERM and SIGKILL
- */
-record ChildProcess(Process process, Duration killAfter) {
+/** Process that must not outlive a lock. */
+final class ChildProcess {
+    private final Process process;
+    private final Duration killAfter;
+
+    /** The descendants at the time of a signal. If the signal ends the process, they cannot be found any more. */
+    private final Set<ProcessHandle> noted = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Wraps a process that was started.
+     *
+     * @param killAfter time between SIGTERM and SIGKILL
+     */
+    ChildProcess(Process process, Duration killAfter) {
+        this.process = process;
+        this.killAfter = killAfter;
+    }
+
+    ProcessHandle handle() {
+        return process.toHandle();
+    }
+
+    CompletableFuture<Process> onExit() {
+        return process.onExit();
+    }
+
+    /** Has the current descendants stopped when the process ends. */
+    void noteDescendants() {
+        noted.removeIf(each -> !each.isAlive());
+        process.descendants().forEach(noted::add);
+    }
+
+    static Stream<ProcessHandle> withDescendants(ProcessHandle parent) {
+        return parent.isAlive() ? Stream.concat(Stream.of(parent), parent.descendants()) : Stream.empty();
+    }
+
     /**
      * Returns the exit code of the process. If the future completes or the thread is interrupted first, it stops the
      * process, and has no code.
@@ -33,20 +65,15 @@ record ChildProcess(Process process, Duration killAfter) {
 
     /** Stops the process and its descendants. */
     private void stop() {
-        if (!process.isAlive()) {
-            return;
-        }
         // The children of a process that has ended cannot be found any more.
-        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+        List<ProcessHandle> all = Stream.concat(Stream.of(handle()), noted.stream())
+                .flatMap(ChildProcess::withDescendants)
+                .distinct()
                 .toList();
         all.forEach(ProcessHandle::destroy);
         CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, killAfter.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        all.stream()
-                .filter(ProcessHandle::isAlive)
-                .flatMap(each -> Stream.concat(Stream.of(each), each.descendants()))
-                .toList()
-                .forEach(ProcessHandle::destroyForcibly);
+        all.stream().flatMap(ChildProcess::withDescendants).toList().forEach(ProcessHandle::destroyForcibly);
     }
 }

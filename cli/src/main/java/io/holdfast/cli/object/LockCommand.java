@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Parameters;
         showEndOfOptionsDelimiterInUsageHelp = true,
         description = {
             "Runs a command while it holds a lock, and ends with the exit code of that command.",
-            "The command gets the fencing token in HOLDFAST_LOCK_TOKEN. If the lock may be lost, the command and its children get SIGTERM, and the exit code is 76."
+            "The command gets the fencing token in HOLDFAST_LOCK_TOKEN. If the lock may be lost, the command and its children get SIGTERM, and the exit code is 76. Signals are passed on to the command."
         })
 public final class LockCommand extends ObjectSubcommand {
     /** Time between two checks for a forced release, which the cluster does not report to the holder. */
@@ -51,7 +53,9 @@ public final class LockCommand extends ObjectSubcommand {
             description = "The program and its arguments, after --.")
     private List<String> command = new ArrayList<>();
 
-    /** Lets a signal interrupt the command, which then stops the program, releases the lock and ends its session. */
+    private @Nullable SignalRelay signals;
+
+    /** Lets a shutdown interrupt the command, which then stops the program, releases the lock and ends its session. */
     @Override
     public Integer call() {
         Thread caller = Thread.currentThread();
@@ -62,10 +66,13 @@ public final class LockCommand extends ObjectSubcommand {
                 ended.join();
             }
         }));
-        try {
-            return super.call();
+        SignalRelay relay = new SignalRelay(killAfter, this::warn);
+        signals = relay;
+        try (relay) {
+            int code = super.call();
+            return relay.exitCode().orElse(code);
         } catch (InterruptedException e) {
-            return ExitCode.OK; // the JVM ends with the code of the signal
+            return relay.exitCode().orElse(ExitCode.OK); // the JVM ends with the code of the signal
         } finally {
             ended.complete(true);
         }
@@ -98,7 +105,7 @@ public final class LockCommand extends ObjectSubcommand {
         builder.environment().put("HOLDFAST_LOCK_NAME", name);
         builder.environment().put("HOLDFAST_LOCK_TOKEN", Long.toString(held.token()));
         try {
-            return new ChildProcess(builder.start(), killAfter).await(lost);
+            return Objects.requireNonNull(signals).start(builder).await(lost);
         } catch (IOException e) {
             warn(String.valueOf(e.getMessage()));
             return OptionalInt.of(ExitCode.NOT_STARTED);
