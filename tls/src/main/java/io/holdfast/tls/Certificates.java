@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.tls;
 
-import java.security.cert.CRL;
 import java.security.cert.CertificateParsingException;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -44,13 +45,18 @@ public final class Certificates {
         }
     }
 
+    /** Returns a test for the nodes whose name a certificate has as its common name or as a DNS name. */
+    public static Predicate<String> nodesOf(X509Certificate certificate) {
+        List<String> names = names(certificate);
+        return node -> names.contains("CN=" + node) || names.contains("DNS=" + node);
+    }
+
     static String describe(X509Certificate certificate) {
         return "the certificate '" + certificate.getSubjectX500Principal().getName() + "'";
     }
 
-    /** Returns why a chain is not valid now, by its dates and by revocation lists; empty if it is valid. */
-    static Optional<String> problem(List<X509Certificate> chain, List<CRL> revocations) {
-        Instant now = Instant.now();
+    /** Returns why a chain is not valid at a time, by its dates and by revocation lists; empty if it is valid. */
+    static Optional<String> problem(List<X509Certificate> chain, List<X509CRL> revocations, Instant now) {
         for (X509Certificate each : chain) {
             Instant from = each.getNotBefore().toInstant();
             Instant to = each.getNotAfter().toInstant();
@@ -78,12 +84,15 @@ public final class Certificates {
         return describe(certificate) + " is not for the host " + host + "; it has the names " + names(certificate);
     }
 
-    /** Returns whether a certificate names a host. It only explains failures; the JDK decides about handshakes. */
+    /** Returns whether a certificate names a host. It only predicts failures; the JDK decides about handshakes. */
     static boolean namesHost(X509Certificate certificate, String host) {
         List<String> names = names(certificate);
         String wildcard = host.replaceFirst("^[^.]*", "*");
+        // For a host name, the JDK uses the common name of a certificate without DNS names.
+        boolean usesCommonName = !host.matches("[\\d.]+") && names.stream().noneMatch(name -> name.startsWith("DNS="));
+        String kind = usesCommonName ? "CN=" : "DNS=";
         return host.contains(":") // IPv6 addresses have several forms
-                || Stream.of("IP=" + host, "DNS=" + host, "DNS=" + wildcard)
+                || Stream.of("IP=" + host, kind + host, kind + wildcard)
                         .anyMatch(name -> names.stream().anyMatch(name::equalsIgnoreCase));
     }
 }

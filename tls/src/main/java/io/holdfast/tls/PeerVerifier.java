@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.CRL;
 import java.security.cert.CertificateException;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,9 +27,9 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     private final Supplier<Trust> current;
 
     /** Authorities and revocation lists. */
-    record Trust(X509ExtendedTrustManager pkix, List<CRL> revocations) {
+    record Trust(X509ExtendedTrustManager pkix, List<X509CRL> revocations) {
         /** @param authorities empty for those of the JVM */
-        static Trust of(List<X509Certificate> authorities, List<CRL> revocations) {
+        static Trust of(List<X509Certificate> authorities, List<X509CRL> revocations) {
             try {
                 KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
                 store.load(null, null);
@@ -65,7 +66,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
             throws RefusedException {
         Trust trust = current.get();
         List<X509Certificate> chain = List.of(presented);
-        Optional<String> problem = Certificates.problem(chain, trust.revocations());
+        Optional<String> problem = Certificates.problem(chain, trust.revocations(), Instant.now());
         if (problem.isPresent()) {
             throw new RefusedException(problem.get());
         }
@@ -77,7 +78,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     }
 
     /** Converts a message of the JDK, whose exceptions have no public types for these cases. */
-    private static String reason(List<X509Certificate> chain, @Nullable SSLSession session, String message) {
+    static String reason(List<X509Certificate> chain, @Nullable SSLSession session, String message) {
         if (session != null && (message.contains("No subject alternative") || message.contains("No name matching"))) {
             return Certificates.otherHost(chain.get(0), session.getPeerHost());
         }

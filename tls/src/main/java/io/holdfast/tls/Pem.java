@@ -9,10 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.cert.CRL;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
@@ -44,9 +44,11 @@ public final class Pem {
     }
 
     /** Returns the revocation lists in a file, at least one. */
-    static List<CRL> revocations(Path file) {
+    static List<X509CRL> revocations(Path file) {
         return read(file, "certificate revocation lists in PEM format", in -> {
-            List<CRL> all = List.copyOf(CertificateFactory.getInstance("X.509").generateCRLs(in));
+            List<X509CRL> all = CertificateFactory.getInstance("X.509").generateCRLs(in).stream()
+                    .map(X509CRL.class::cast)
+                    .toList();
             if (all.isEmpty()) {
                 throw new CRLException("it is empty");
             }

@@ -8,9 +8,13 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.util.AdvancedTlsX509KeyManager;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -46,24 +50,42 @@ public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
 
     private final TlsSettings settings;
+    private final CertificateNeeds needs;
+    private final InstantSource clock;
     private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
     private final PeerVerifier verifier = new PeerVerifier(() -> loaded().trust());
     private final SSLContext jdk;
     private List<Object> stamp;
-    private List<Object> failedStamp = List.of();
-    private volatile Loaded loaded;
+    private Instant checkAgainAfter;
 
-    private record Loaded(List<X509Certificate> chain, List<X509Certificate> authorities, PeerVerifier.Trust trust) {}
+    /** Reasons for which the last reload could not use files. They may become readable without a new stamp. */
+    private List<String> unusable = List.of();
+
+    private volatile TlsFiles loaded;
 
     /**
-     * Reads the files.
+     * Reads the files of a client.
      *
      * @throws IllegalArgumentException if a file is not usable; the message names it
      */
     public TlsContext(TlsSettings settings) {
+        this(settings, CertificateNeeds.NONE, InstantSource.system());
+    }
+
+    /**
+     * Reads the files. It uses a first certificate that does not meet the needs, and reports that in {@link #flaws}.
+     *
+     * @param clock the time for the checks of the own files; the JDK verifies chains by the system's time
+     * @throws IllegalArgumentException if a file is not usable; the message names it
+     */
+    public TlsContext(TlsSettings settings, CertificateNeeds needs, InstantSource clock) {
         this.settings = settings;
+        this.needs = needs;
+        this.clock = clock;
         this.stamp = settings.stamp();
-        this.loaded = load(settings, keys);
+        this.loaded = TlsFiles.read(settings);
+        this.checkAgainAfter = loaded.nextChange(clock.instant());
+        present(loaded, keys);
         try {
             jdk = SSLContext.getInstance("TLS");
             KeyManager[] own = loaded.chain().isEmpty() ? new KeyManager[0] : new KeyManager[] {keys};
@@ -75,39 +97,64 @@ public final class TlsContext {
         jdk.getClientSessionContext().setSessionTimeout(1);
     }
 
-    private static Loaded load(TlsSettings settings, AdvancedTlsX509KeyManager keys) {
-        Optional<KeyChain> own = settings.own.reader().get();
-        List<X509Certificate> authorities = settings.authorities.reader().get();
-        PeerVerifier.Trust trust =
-                PeerVerifier.Trust.of(authorities, settings.revocations.reader().get());
-        own.ifPresent(key -> keys.updateIdentityCredentials(key.chain().toArray(X509Certificate[]::new), key.key()));
-        return new Loaded(own.map(KeyChain::chain).orElse(List.of()), authorities, trust);
+    private static void present(TlsFiles files, AdvancedTlsX509KeyManager keys) {
+        files.own()
+                .ifPresent(
+                        own -> keys.updateIdentityCredentials(own.chain().toArray(X509Certificate[]::new), own.key()));
     }
 
-    private Loaded loaded() {
+    private TlsFiles loaded() {
         return loaded;
     }
 
-    /** Reads the files again if one has changed. If they are not usable, it logs that and keeps the former content. */
+    /**
+     * Reads the files again if one has changed, or if one of their dates has passed. If a file is not usable, or if
+     * peers would refuse the new certificate, it logs that and keeps the former content of that file.
+     */
     public synchronized void refresh() {
-        List<Object> now = settings.stamp();
-        if (now.equals(stamp)) {
+        List<Object> newStamp = settings.stamp();
+        Instant now = clock.instant();
+        boolean isDue = !newStamp.equals(stamp) || now.isAfter(checkAgainAfter);
+        if (!isDue && unusable.isEmpty()) {
             return;
         }
-        try {
-            loaded = load(settings, keys);
-            stamp = now; // not before: a file may become readable without a change of its stamp
-            for (byte[] id : Collections.list(jdk.getClientSessionContext().getIds())) {
-                Optional.ofNullable(jdk.getClientSessionContext().getSession(id))
-                        .ifPresent(SSLSession::invalidate);
-            }
-            LOG.info("certificates reloaded files={}", settings.own.files());
-        } catch (IllegalArgumentException e) {
-            if (!now.equals(failedStamp)) {
-                LOG.warn("certificates not reloaded; the former ones stay in use cause={}", e.getMessage());
-            }
-            failedStamp = now;
+        List<String> failures = new ArrayList<>();
+        List<String> refusals = new ArrayList<>();
+        TlsFiles next = loaded.reread(settings, needs, now, failures::add, refusals::add);
+        if (!isDue && failures.equals(unusable)) {
+            return;
         }
+        present(next, keys);
+        loaded = next;
+        stamp = newStamp;
+        unusable = failures;
+        checkAgainAfter = next.nextChange(now);
+        for (byte[] id : Collections.list(jdk.getClientSessionContext().getIds())) {
+            Optional.ofNullable(jdk.getClientSessionContext().getSession(id)).ifPresent(SSLSession::invalidate);
+        }
+        report(Stream.concat(failures.stream(), refusals.stream()).toList());
+    }
+
+    private void report(List<String> causes) {
+        List<Path> files = settings.own.files();
+        if (causes.isEmpty()) {
+            LOG.info("certificates reloaded files={}", files);
+        }
+        for (String cause : causes) {
+            LOG.warn("certificates not reloaded; the former ones stay in use files={} cause={}", files, cause);
+        }
+        flaws().forEach(flaw -> LOG.warn("certificates in use have a flaw files={} cause={}", files, flaw));
+    }
+
+    /** Returns why peers would refuse the certificate in use, and the flaws of the revocation lists in use. */
+    public List<String> flaws() {
+        return loaded.flaws(needs, clock.instant());
+    }
+
+    /** Returns the time at which the first revocation list expires; empty if none does. */
+    public Optional<Instant> revocationsExpiry() {
+        refresh();
+        return RevocationLists.firstExpiry(loaded.trust().revocations());
     }
 
     /** Returns the context for engines and sockets. Call {@link #refresh} before each connection. */
@@ -155,7 +202,7 @@ public final class TlsContext {
     /** Returns the certificate that expires first, of the own chain and its authority; empty without a chain. */
     public Optional<X509Certificate> firstToExpire() {
         refresh();
-        Loaded now = loaded;
+        TlsFiles now = loaded;
         Optional<X509Certificate> issuer = now.authorities().stream()
                 .filter(authority -> isIssuer(authority, now.chain()))
                 .max(Comparator.comparing(X509Certificate::getNotAfter));
@@ -179,9 +226,9 @@ public final class TlsContext {
 
     /** Returns why a peer may have refused this end's certificate. The alerts of TLS rarely contain the reason. */
     private String ownProblem(String host) {
-        Loaded now = loaded;
+        TlsFiles now = loaded;
         X509Certificate own = now.chain().get(0);
-        Optional<String> certain = Certificates.problem(now.chain(), now.trust().revocations());
+        Optional<String> certain = Certificates.problem(now.chain(), now.trust().revocations(), clock.instant());
         if (certain.isPresent()) {
             return certain.get();
         }

@@ -4,7 +4,7 @@ package io.holdfast.tls;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
-import java.security.cert.CRL;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,10 +22,12 @@ public final class TlsSettings {
     /** Trusted authorities; empty for those of the JVM. */
     final Source<List<X509Certificate>> authorities;
 
-    final Source<List<CRL>> revocations;
+    final Source<List<X509CRL>> revocations;
 
     private TlsSettings(
-            Source<Optional<KeyChain>> own, Source<List<X509Certificate>> authorities, Source<List<CRL>> revocations) {
+            Source<Optional<KeyChain>> own,
+            Source<List<X509Certificate>> authorities,
+            Source<List<X509CRL>> revocations) {
         this.own = own;
         this.authorities = authorities;
         this.revocations = revocations;

@@ -120,10 +120,15 @@ public final class CertificateAuthority {
         }
     }
 
-    /** Writes a revocation list with these certificates. */
+    /** Writes a revocation list with these certificates. It expires with this authority. */
     public void writeRevocations(Path file, List<X509Certificate> revoked) throws IOException {
+        writeRevocations(file, revoked, own.certificate().getNotAfter().toInstant());
+    }
+
+    /** Writes a revocation list with these certificates. */
+    public void writeRevocations(Path file, List<X509Certificate> revoked, Instant expiry) throws IOException {
         Date now = Date.from(Instant.now());
-        X509v2CRLBuilder list = new X509v2CRLBuilder(name, now);
+        X509v2CRLBuilder list = new X509v2CRLBuilder(name, now).setNextUpdate(Date.from(expiry));
         revoked.forEach(each -> list.addCRLEntry(each.getSerialNumber(), now, CRLReason.keyCompromise));
         try {
             replace(file, pem("X509 CRL", list.build(signer(own.key())).getEncoded()), "rw-r--r--");

@@ -11,6 +11,7 @@ import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.TlsConfig;
+import io.holdfast.tls.CertificateNeeds;
 import io.holdfast.tls.TlsContext;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -21,6 +22,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -67,7 +69,7 @@ public final class PortTls {
     PortTls(String node, String port, String host, TlsConfig config, AuditLog audit, MeterRegistry metrics) {
         this.port = port;
         this.host = host;
-        this.context = new TlsContext(config.settings(node));
+        this.context = new TlsContext(config.settings(node), needs(node, port, host, config), InstantSource.system());
         this.clients = config.clientCertificates();
         this.audit = audit;
         this.handshakes = new ThreadPoolExecutor(
@@ -91,6 +93,31 @@ public final class PortTls {
                 .description("Time until the certificate of the port, or that of its CA, expires")
                 .tag("port", port)
                 .register(metrics);
+        if (config.crl().isPresent()) {
+            Gauge.builder("holdfast.tls.crl.expiry.seconds", this::secondsOfRevocations)
+                    .description("Time until the first revocation list of the port expires")
+                    .tag("port", port)
+                    .register(metrics);
+        }
+        // The node starts anyway: its other ports may work, and corrected files need no restart.
+        context.flaws().forEach(flaw -> LOG.warn("certificates in use have a flaw port={} cause={}", port, flaw));
+    }
+
+    /** Nodes call the client ports and the Raft ports of each other. The CAs of an HTTP port are only for callers. */
+    private static CertificateNeeds needs(String node, String port, String host, TlsConfig config) {
+        boolean isCalledByNodes = !port.equals("http");
+        return new CertificateNeeds(
+                new Endpoint(host, 0).isWildcard() ? "" : host,
+                port.equals("raft") ? node : "",
+                /* isServer= */ true,
+                /* isClient= */ isCalledByNodes && config.clientCertificates() != TlsConfig.ClientCertificates.NONE,
+                /* hasOwnTrust= */ isCalledByNodes);
+    }
+
+    private double secondsOfRevocations() {
+        return context.revocationsExpiry()
+                .map(end -> (end.toEpochMilli() - System.currentTimeMillis()) / 1e3)
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     /** Returns the validity of the certificate that expires first. */
@@ -203,6 +230,12 @@ public final class PortTls {
     /** Reports the failure of a connection to another node, if TLS is its cause. */
     public void callFailed(Endpoint peer, Throwable cause) {
         context.explain(cause, "").ifPresent(reason -> report(peer.toString(), reason));
+    }
+
+    /** Reports a sender whose valid certificate does not make it a node of this cluster. Returns the refusal. */
+    public IOException refuseSender(String reason) {
+        report("unknown", reason);
+        return new IOException(reason);
     }
 
     private void refused(String peer, Throwable cause) {

@@ -2,6 +2,7 @@
 package io.holdfast.server.transport;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
@@ -83,15 +84,16 @@ final class PeerRequests implements PeerServer.Handler {
             if (hooks.tls().isEmpty()) {
                 return request;
             }
+            PortTls tls = hooks.tls().orElseThrow();
             RaftRpcRequestProto header = headerOf.apply(request);
             String peer = header.getRequestorId().toStringUtf8();
             String node = peer.substring(0, Math.max(0, peer.indexOf('~')));
             if (!isNamed.test(node)) {
-                throw new IOException("the Raft certificate of the sender must have its name '" + node
+                throw tls.refuseSender("the Raft certificate of the sender must have its name '" + node
                         + "' as its common name or as a DNS name");
             }
             if (!hooks.isConfigured(node) && !isMember(peer)) {
-                throw new IOException(
+                throw tls.refuseSender(
                         "the sender '" + node + "' is no member; add it to the configuration of this node");
             }
             return request;

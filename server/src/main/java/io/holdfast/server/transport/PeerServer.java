@@ -9,7 +9,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -134,9 +133,7 @@ final class PeerServer implements AutoCloseable {
         if (!(socket instanceof SSLSocket secure)) {
             return node -> true;
         }
-        List<String> names =
-                Certificates.names((X509Certificate) secure.getSession().getPeerCertificates()[0]);
-        return node -> names.contains("CN=" + node) || names.contains("DNS=" + node);
+        return Certificates.nodesOf((X509Certificate) secure.getSession().getPeerCertificates()[0]);
     }
 
     private CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender) {

@@ -40,6 +40,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -175,6 +176,9 @@ class TlsFailuresTest {
     @ParameterizedTest
     @MethodSource("ofNodes")
     void badCertificateOfANode_isNamedAtBothEnds(String port, Flaw flaw) throws Exception {
+        // A node takes a bad certificate only if its former one is not valid either.
+        REVOKED.add(served(port));
+        CA.writeRevocations(folder.resolve("crl.pem"), REVOKED);
         String seen = refusals();
         with(flaw).write(folder, port);
 
@@ -188,14 +192,16 @@ class TlsFailuresTest {
     @ParameterizedTest
     @FieldSource("PORTS")
     void rotatedCertificate_isUsedOnlyWithItsKey(String port) throws Exception {
-        TlsSettings caller = caller(valid());
+        CertificateAuthority.Issued next = valid();
+        Path ofCaller = folder.resolve("caller.crl"); // only the caller refuses the next one, which tells them apart
+        CA.writeRevocations(ofCaller, List.of(next.certificate()));
+        TlsSettings caller = caller(valid()).withRevocations(ofCaller);
         assertThat(call(port, caller)).isEmpty();
-        CertificateAuthority.Issued next = with(Flaw.WRONG_HOST);
 
         CertificateAuthority.writeCertificates(folder.resolve(port + ".pem"), List.of(next.certificate()));
         assertThat(call(port, caller)).as("with the former key").isEmpty();
         next.write(folder, port);
-        assertThat(call(port, caller)).contains(Flaw.WRONG_HOST.reason);
+        assertThat(call(port, caller)).contains(Flaw.REVOKED.reason);
     }
 
     /** The context of the caller has no revocations and is not refreshed, so it resumes its TLS session. */
@@ -239,8 +245,11 @@ class TlsFailuresTest {
 
     @Test
     void raftCertificateOfAnotherName_cannotSpeakForANode() throws Exception {
-        assertThat(exchange("raft", new TlsContext(caller(CA.issue("billing", HOSTS, DAY))), TlsContext.PROTOCOLS))
-                .contains("must have its name 'n1'");
+        TlsContext billing = new TlsContext(caller(CA.issue("billing", HOSTS, DAY)));
+        try (LogCapture log = new LogCapture(PortTls.class.getName(), Level.WARN)) {
+            assertThat(exchange("raft", billing, TlsContext.PROTOCOLS)).contains("must have its name 'n1'");
+            assertThat(log.text()).contains("must have its name 'n1'");
+        }
     }
 
     @Test
@@ -275,6 +284,16 @@ class TlsFailuresTest {
         MemberConfig node = cluster.configs().member("n1");
         return Map.of("client", node.client(), "raft", node.raft(), "http", node.http())
                 .get(port);
+    }
+
+    /** Returns the certificate that a port presents now. */
+    private static X509Certificate served(String port) throws IOException {
+        SSLSocketFactory sockets = new TlsContext(caller(valid())).jdk().getSocketFactory();
+        try (SSLSocket socket =
+                (SSLSocket) sockets.createSocket("127.0.0.1", address(port).port())) {
+            socket.startHandshake();
+            return (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        }
     }
 
     /** Sends one request, and returns the reason of its failure; empty if it was answered. */
