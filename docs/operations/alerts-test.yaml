@@ -126,6 +126,54 @@ tests:
         eval_time: 25m
         exp_samples: [{labels: '{alertname="HoldfastFileDescriptorsLow"}', value: 1}]
 
+  - name: CertificateExpiring
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_tls_expiry_seconds{job="holdfast", port="raft"}', values: 1100000x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastCertificateExpiring"}', value: 1}]
+
+  - name: RevocationListExpired
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_tls_crl_expiry_seconds{job="holdfast", port="raft"}', values: 0-60x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastRevocationListExpired"}', value: 1}]
+
+  - name: LoginsFailing
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_authentication_failures_total{job="holdfast"}', values: 0+5x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastLoginsFailing"}', value: 1}]
+
+  - name: AuditEventsLost
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_audit_lost_total{job="holdfast"}', values: 0x19 1x10}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastAuditEventsLost"}', value: 1}]
+
+  - name: valid files, a few wrong passwords and an old loss fire nothing
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_tls_expiry_seconds{job="holdfast", port="raft"}', values: 1300000x30}
+      - {series: 'holdfast_tls_crl_expiry_seconds{job="holdfast", port="raft"}', values: 3600x30}
+      - {series: 'holdfast_authentication_failures_total{job="holdfast"}', values: 0+1x30}
+      - {series: 'holdfast_audit_lost_total{job="holdfast"}', values: 7x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: []
+
   - name: a peer that is down neither lags nor is unreachable
     interval: 1m
     input_series:

@@ -93,3 +93,31 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses more than 80 % of its file descriptors. Raise LimitNOFILE."
+
+      - alert: HoldfastCertificateExpiring
+        expr: holdfast_tls_expiry_seconds < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.port }} certificate of {{ $labels.instance }}, or its CA, expires within 14 days. Renew it."
+
+      - alert: HoldfastRevocationListExpired
+        expr: holdfast_tls_crl_expiry_seconds < 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A revocation list of the {{ $labels.port }} port of {{ $labels.instance }} has expired. Replace it."
+
+      - alert: HoldfastLoginsFailing
+        expr: increase(holdfast_authentication_failures_total[5m]) > 10
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses many credentials. Its audit log `refusals` has the addresses."
+
+      - alert: HoldfastAuditEventsLost
+        expr: increase(holdfast_audit_lost_total[15m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has lost audit events. Check the disk of its audit log, and look for a flood."

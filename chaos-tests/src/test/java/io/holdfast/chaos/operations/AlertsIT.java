@@ -125,6 +125,7 @@ class AlertsIT {
             Pattern.compile("(holdfast|process)_\\w+")
                     .matcher(Files.readString(Prometheus.DOCS.resolve("alerts.yaml")))
                     .results()
+                    .filter(metric -> !metric.group().startsWith("holdfast_tls_")) // this cluster has no TLS
                     .forEach(metric -> prometheus.awaitSeries(metric.group()));
         }
     }
