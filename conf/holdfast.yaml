@@ -39,7 +39,7 @@ nodes:
 audit:
   # Size at which a file is rotated.
   #file-bytes: 10MiB
-  # Number of files that are kept of each of the three logs.
+  # Number of files that are kept of each of the three logs, and of each user that exceeds its share of a log.
   #files: 5
 
 # Sessions of clients. The end of a session releases everything that it owns.

@@ -97,7 +97,7 @@ public final class Authenticator implements AutoCloseable {
                 .map(pair -> policy.user(pair.getKey()))
                 .map(User::getName)
                 .orElse("");
-        audit.record(user, credentials.address(), "Authenticate", AuditEvent.Outcome.REFUSED, refusal.detail());
+        audit.recordFailedLogin(user, credentials.address(), refusal.detail());
         long delay = TimeUnit.MILLISECONDS.toNanos(FAILURE_MILLIS) - (System.nanoTime() - begun);
         CompletableFuture<Login> delayed = new CompletableFuture<>();
         CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS, Runnable::run)

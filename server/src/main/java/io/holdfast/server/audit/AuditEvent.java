@@ -31,8 +31,11 @@ public record AuditEvent(Instant time, String user, String address, String actio
         /** The action has failed, or its result is not known. */
         FAILED,
 
-        /** The leader has accepted a deletion or a forced release for its log. */
+        /** The cluster has deleted a name, or has executed a forced release. */
         ACCEPTED,
+
+        /** The leader has admitted a deletion or a forced release, and has not found its outcome. */
+        UNKNOWN,
 
         /** The certificate, the credentials or the rights did not suffice. */
         REFUSED

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -20,18 +20,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes audit events on a thread of its own. Any user can cause refusals and accepted commands. They have their own
- * files and a smaller share of the queue, so that a flood of them displaces no administrative action.
+ * files and a smaller share of the queue, so that a flood of them displaces no administrative action. Each user
+ * has a share of the queue and of the files, so that it displaces no events of others.
  *
  * <p>Safe for any thread.
  */
 public final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
-    private static final int QUEUED = 4_096;
-    private static final int QUEUED_BY_USERS = 3_072;
 
-    private final AuditFile actions;
-    private final AuditFile refusals;
-    private final AuditFile objects;
+    private final QueueShares shares = new QueueShares();
+    private final SharedAuditFile actions;
+    private final SharedAuditFile refusals;
+    private final SharedAuditFile objects;
     private final ThreadPoolExecutor writer;
     private final Counter refused;
     private final Counter lost;
@@ -46,9 +46,9 @@ public final class AuditLog implements AutoCloseable {
         Path folder = settings.folder()
                 .map(pattern -> TlsConfig.of(pattern, node))
                 .orElse(config.self().data().resolve("audit"));
-        this.actions = new AuditFile(folder, "actions", settings);
-        this.refusals = new AuditFile(folder, "refusals", settings);
-        this.objects = new AuditFile(folder, "objects", settings);
+        this.actions = new SharedAuditFile(folder, "actions", settings);
+        this.refusals = new SharedAuditFile(folder, "refusals", settings);
+        this.objects = new SharedAuditFile(folder, "objects", settings);
         this.refused = Counter.builder("holdfast.access.refused")
                 .description("Requests and connections that were refused for their credentials or rights")
                 .register(metrics);
@@ -60,7 +60,7 @@ public final class AuditLog implements AutoCloseable {
                 1,
                 0,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUED),
+                new LinkedBlockingQueue<>(), // the shares bound it
                 new ThreadFactoryBuilder()
                         .setNameFormat("audit-" + node)
                         .setDaemon(true)
@@ -70,20 +70,28 @@ public final class AuditLog implements AutoCloseable {
 
     /** Records an event with the current time. Never blocks: it counts the event as lost if the queue is full. */
     public void record(String user, String address, String action, AuditEvent.Outcome outcome, String detail) {
-        AuditFile file = switch (outcome) {
+        add(user, new AuditEvent(Instant.now(), user, address, action, outcome, detail));
+    }
+
+    /** Records refused credentials. Anyone can name a user, so the event does not count against that user's share. */
+    public void recordFailedLogin(String user, String address, String detail) {
+        add("", new AuditEvent(Instant.now(), user, address, "Authenticate", AuditEvent.Outcome.REFUSED, detail));
+    }
+
+    private void add(String owner, AuditEvent event) {
+        SharedAuditFile file = switch (event.outcome()) {
             case DONE, FAILED -> actions;
-            case ACCEPTED -> objects;
+            case ACCEPTED, UNKNOWN -> objects;
             case REFUSED -> refusals;
         };
-        if (outcome == AuditEvent.Outcome.REFUSED) {
+        if (file == refusals) {
             refused.increment();
         }
-        if (file != actions && writer.getQueue().size() >= QUEUED_BY_USERS) {
+        if (shares.tryAdd(owner, file == actions)) {
+            writer.execute(() -> write(file, owner, event));
+        } else {
             lost.increment();
-            return;
         }
-        AuditEvent event = new AuditEvent(Instant.now(), user, address, action, outcome, detail);
-        writer.execute(() -> write(file, event));
     }
 
     /** Returns the number of refusals since the start of the node. */
@@ -91,9 +99,10 @@ public final class AuditLog implements AutoCloseable {
         return (long) refused.count();
     }
 
-    private void write(AuditFile file, AuditEvent event) {
+    private void write(SharedAuditFile file, String owner, AuditEvent event) {
+        shares.remove(owner);
         try {
-            file.append(event.toJson());
+            file.append(owner, event);
             failing = false;
         } catch (IOException e) {
             lost.increment();

@@ -116,6 +116,7 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
      */
     private void endStreams() {
         batcher.clear();
+        context.permissions().abandonRemovals();
         context.handshake().clear();
         List<SessionStream> ended = streams.all();
         List<KeepAliveCall> endedKeepAlives = keepAlives.all();

@@ -7,7 +7,6 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Result;
-import io.holdfast.protocol.v1.Right;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.statemachine.access.CommandCheck;
@@ -26,6 +25,7 @@ final class Permissions {
 
     private final Leadership leadership;
     private final GatewaySecurity security;
+    private final RemovalAudit removals;
 
     /** Names by the ids of objects. The name that decides the rights to an object never changes. */
     private final Cache<Long, String> names = CacheBuilder.newBuilder()
@@ -36,26 +36,40 @@ final class Permissions {
     Permissions(Leadership leadership, GatewaySecurity security) {
         this.leadership = leadership;
         this.security = security;
+        this.removals = new RemovalAudit(security.audit());
+    }
+
+    private Policy policy() {
+        LeaderTerm term = leadership.current();
+        return term == null ? Policy.OPEN : term.kernel().policy();
     }
 
     /** Returns why the user of the stream may not send the command; null if it may, or if that is not known yet. */
     @Nullable
     Refusal refusal(StreamIdentity identity, Command command) {
-        LeaderTerm term = leadership.current();
-        Policy policy = term == null ? Policy.OPEN : term.kernel().policy();
+        Policy policy = policy();
         if (!policy.isEnabled()) {
             return null;
         }
         long user = identity.caller().user();
         Requirement needed = Requirement.of(command);
-        Refusal refusal =
-                needed.object() == 0 ? CommandCheck.nameRefusal(policy, user, command) : refusal(policy, user, needed);
-        if (refusal == null && command.hasDelete()) {
-            accepted(identity.login(), "Delete", command.getDelete().getName());
-        } else if (refusal == null && needed.right() == Right.RIGHT_MANAGE) {
-            accepted(identity.login(), "ForceRelease", "object " + needed.object() + " " + name(needed.object()));
+        return needed.object() == 0 ? CommandCheck.nameRefusal(policy, user, command) : refusal(policy, user, needed);
+    }
+
+    /** Notes an admitted command for the audit log; returns null if the log does not record such a command. */
+    RemovalAudit.@Nullable Removal beginRemoval(Login login, Command command) {
+        if (!(command.hasDelete() || command.getLock().hasForceRelease()) || !policy().isEnabled()) {
+            return null;
         }
-        return refusal;
+        long lock = command.getLock().getObject();
+        return command.hasDelete()
+                ? removals.begin(login, "Delete", command.getDelete().getName())
+                : removals.begin(login, "ForceRelease", "object " + lock + " " + name(lock));
+    }
+
+    /** Records the removals whose outcomes this node may never read. */
+    void abandonRemovals() {
+        removals.abandon();
     }
 
     private @Nullable Refusal refusal(Policy policy, long user, Requirement needed) {
@@ -78,10 +92,6 @@ final class Permissions {
             }
         }
         return Objects.requireNonNullElse(name, "");
-    }
-
-    private void accepted(Login login, String action, String detail) {
-        security.audit().record(login.name(), login.address(), action, AuditEvent.Outcome.ACCEPTED, detail);
     }
 
     /** Records a result in the audit log, if it is a refusal for the lack of a right. */

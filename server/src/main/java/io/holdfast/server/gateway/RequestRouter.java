@@ -63,7 +63,7 @@ final class RequestRouter {
         switch (request.getRequestCase()) {
             case COMMAND -> {
                 stream.times.begin(request.getCommand());
-                command(session, admit(stream, request.getCommand(), tooMany), share);
+                command(stream, session, admit(stream, request.getCommand(), tooMany), share);
             }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
@@ -92,13 +92,20 @@ final class RequestRouter {
         return refusal == null ? admission.admit(command) : admission.refuse(command, refusal);
     }
 
-    private void command(SessionId session, Command command, WindowShare share) {
+    private void command(SessionStream stream, SessionId session, Command command, WindowShare share) {
         SessionCommand admitted = SessionCommand.newBuilder()
                 .setSession(session.value())
                 .setCommand(command)
                 .build();
-        batcher.add(GatewayRequest.Append.of(
-                LogItem.newBuilder().setCommand(admitted).build(), share));
+        GatewayRequest.Append append = GatewayRequest.Append.of(
+                LogItem.newBuilder().setCommand(admitted).build(), share);
+        RemovalAudit.Removal removal = permissions.beginRemoval(stream.identity.login(), command);
+        if (removal == null) {
+            batcher.add(append);
+        } else {
+            batcher.addLazily(append); // so that the read rarely needs a batch of its own
+            batcher.add(removal.readAfter(session, command.getSequence()));
+        }
     }
 
     private void query(SessionStream stream, Query query, @Nullable Refusal tooMany, int bytes, WindowShare share) {

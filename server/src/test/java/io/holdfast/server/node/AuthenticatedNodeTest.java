@@ -16,7 +16,11 @@ import io.grpc.stub.ClientCalls;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.AdminGrpc;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DeleteObject;
 import io.holdfast.protocol.v1.GetAccessRequest;
+import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.NewToken;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.ServerFrame;
@@ -195,6 +199,43 @@ class AuthenticatedNodeTest {
         assertThat(files(node.member.data().resolve("raft")))
                 .contains("accepted-value")
                 .doesNotContain("refused-value");
+    }
+
+    @Test
+    void auditLog_recordsTheEffectsOfRemovals() throws IOException {
+        long lock;
+        try (RawStream app = node.stream(node.login("app"))) {
+            app.open();
+            lock = app.call(Requests.openLock(1, "held")).getDone().getOpened().getObject();
+            app.call(Requests.acquire(2, lock));
+            app.call(forceRelease(3, lock));
+            app.call(forceRelease(4, lock));
+            app.call(delete(5, "missing"));
+            app.call(delete(6, "held"));
+            app.send(delete(9, "skipped")); // after a gap, so it has no outcome
+            eventually("it is audited", SecureNode.PATIENCE, () -> node.audit("objects").contains("skipped"));
+        }
+
+        assertThat(node.audit("objects").lines().map(line -> line.replaceAll(".*\"action\":|[\"}]", "")))
+                .containsExactly(
+                        "ForceRelease,outcome:accepted,detail:object " + lock + " held",
+                        "ForceRelease,outcome:accepted,detail:object " + lock + " held (not held)",
+                        "Delete,outcome:accepted,detail:held",
+                        "Delete,outcome:unknown,detail:skipped");
+    }
+
+    private static Command delete(long sequence, String name) {
+        return Command.newBuilder()
+                .setSequence(sequence)
+                .setDelete(DeleteObject.newBuilder().setName(name))
+                .build();
+    }
+
+    private static Command forceRelease(long sequence, long lock) {
+        return Command.newBuilder()
+                .setSequence(sequence)
+                .setLock(LockCommand.newBuilder().setObject(lock).setForceRelease(LockForceRelease.getDefaultInstance()))
+                .build();
     }
 
     @Test
