@@ -8,9 +8,9 @@ import io.holdfast.server.http.WebRequest;
 import io.holdfast.server.http.WebResponse;
 import io.holdfast.server.http.WebThreads;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Serves health and metrics over HTTP. {@code /health/live} succeeds if the process responds. {@code /health/ready}
@@ -22,7 +22,7 @@ public final class HealthPages implements HttpPort.Handler {
     private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
     private final Supplier<String> notReady;
-    private final UnaryOperator<String> metrics;
+    private final BiFunction<String, Login, String> metrics;
     private final Function<Credentials, CompletableFuture<Login>> authenticate;
     private final HttpPort.Handler others;
     private final WebThreads readiness = new WebThreads("http-ready", 1);
@@ -32,12 +32,12 @@ public final class HealthPages implements HttpPort.Handler {
      * Creates the pages.
      *
      * @param notReady returns the reason why the node is not ready; empty if it is ready
-     * @param metrics returns the metrics in the format of a content type
+     * @param metrics returns the metrics that a caller may see, in the format of a content type
      * @param others answers all other paths
      */
     public HealthPages(
             Supplier<String> notReady,
-            UnaryOperator<String> metrics,
+            BiFunction<String, Login, String> metrics,
             Function<Credentials, CompletableFuture<Login>> authenticate,
             HttpPort.Handler others) {
         this.notReady = notReady;
@@ -54,7 +54,7 @@ public final class HealthPages implements HttpPort.Handler {
             case "/metrics" ->
                 authenticate
                         .apply(request.credentials())
-                        .thenCompose(login -> scrapes.run(() -> metrics(request)))
+                        .thenCompose(login -> scrapes.run(() -> metrics(request, login)))
                         .exceptionally(failure -> WebResponse.refused(failure, WebResponse::text));
             default -> others.handle(request);
         };
@@ -65,8 +65,8 @@ public final class HealthPages implements HttpPort.Handler {
         return reason.isEmpty() ? WebResponse.text(200, "ready") : WebResponse.text(503, reason);
     }
 
-    private WebResponse metrics(WebRequest request) {
+    private WebResponse metrics(WebRequest request, Login login) {
         String type = request.header("Accept").contains("application/openmetrics-text") ? OPEN_METRICS : PROMETHEUS;
-        return new WebResponse(200, type, metrics.apply(type));
+        return new WebResponse(200, type, metrics.apply(type, login));
     }
 }

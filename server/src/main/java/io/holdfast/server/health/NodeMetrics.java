@@ -11,6 +11,7 @@ import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.StateHashService;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.access.Policy;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -24,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Metrics of the JVM and of the parts of a node. */
 public final class NodeMetrics implements AutoCloseable {
@@ -33,6 +35,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     /** Updates of the gauges that need a search. They run before each scrape. */
     private final List<Runnable> updates = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable StateMetrics state;
 
     /** Registers the metrics that exist before Raft starts. */
     public NodeMetrics(NodeConfig config, PrometheusMeterRegistry registry, Supplier<String> notReady) {
@@ -83,7 +87,7 @@ public final class NodeMetrics implements AutoCloseable {
                         "Time since the last response of the peer",
                         peer -> peer.getLastContactMillis() / 1e3);
         updates.add(() -> peers.set(raft.progress().followers()));
-        updates.add(new StateMetrics(registry, raft, config.meteredQueues())::update);
+        state = new StateMetrics(registry, raft, config.meteredQueues());
     }
 
     private void log(RaftNode raft) {
@@ -136,9 +140,14 @@ public final class NodeMetrics implements AutoCloseable {
         Gauge.builder("holdfast." + name, value).description(description).register(registry);
     }
 
-    /** Returns all metrics in the format of a content type. */
-    public synchronized String scrape(String contentType) {
+    /** Returns the metrics that a user may see, in the format of a content type. */
+    public synchronized String scrape(String contentType, Policy policy, long user) {
         updates.forEach(Runnable::run);
+        StateMetrics ofState = state;
+        if (ofState != null) {
+            ofState.update();
+            ofState.showQueues(policy, user);
+        }
         return registry.scrape(contentType);
     }
 

@@ -6,10 +6,12 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.SessionSummary;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.Policy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,8 @@ final class StateMetrics {
     private final LabelledGauges<Inspection> queues;
     private final AtomicLong waiters = new AtomicLong();
     private final AtomicLong oldestNanos = new AtomicLong();
+    private List<Inspection> inspected = List.of();
+    private List<Inspection> shown = List.of();
     private long nextAt = System.nanoTime();
 
     StateMetrics(MeterRegistry registry, RaftNode raft, Optional<String> queuePrefix) {
@@ -69,11 +74,23 @@ final class StateMetrics {
         }
         try (StateCursor state = raft.openCursor()) {
             countWaits(state);
-            queuePrefix.ifPresent(prefix -> queues.set(inspectQueues(state, prefix)));
+            queuePrefix.ifPresent(prefix -> inspected = inspectQueues(state, prefix));
         } catch (IOException | IllegalStateException e) {
             LOG.debug("state not readable, keeping its metrics cause={}", e.toString());
         }
         nextAt = began + Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - began));
+    }
+
+    /** Leaves only the series of the queues that a user may inspect, until the next call. */
+    void showQueues(Policy policy, long user) {
+        List<Inspection> visible = inspected.stream()
+                .filter(queue -> Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_MANAGE)
+                        .anyMatch(right -> policy.allows(user, right, queue.getName())))
+                .toList();
+        if (!visible.equals(shown)) {
+            queues.set(visible);
+            shown = visible;
+        }
     }
 
     private void countWaits(StateCursor state) {

@@ -162,7 +162,7 @@ public final class Node implements AutoCloseable {
         try {
             HealthPages pages = new HealthPages(
                     view::notReady,
-                    nodeMetrics::scrape,
+                    (type, login) -> nodeMetrics.scrape(type, security.policy().get(), login.user()),
                     caller -> security.authenticator()
                             .authenticate(caller, security.policy().get()),
                     new Console(config, operations, peers, security));

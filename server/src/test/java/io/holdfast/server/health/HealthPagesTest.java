@@ -45,7 +45,7 @@ class HealthPagesTest {
     private HttpPort port() throws IOException {
         HealthPages pages = new HealthPages(
                 () -> notReady,
-                metrics::scrape,
+                (type, login) -> metrics.scrape(type),
                 credentials -> CompletableFuture.completedFuture(Login.anonymous("")),
                 request -> CompletableFuture.completedFuture(WebResponse.text(404, "other")));
         return new HttpPort(address, Optional.empty(), new LimitMetrics(metrics), pages);

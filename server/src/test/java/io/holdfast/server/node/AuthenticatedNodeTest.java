@@ -19,10 +19,13 @@ import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeleteObject;
 import io.holdfast.protocol.v1.GetAccessRequest;
+import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.LockCommand;
 import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.NewToken;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Right;
+import io.holdfast.protocol.v1.Role;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.UserChange;
@@ -64,7 +67,7 @@ class AuthenticatedNodeTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        node = new SecureNode(folder, configs -> {});
+        node = new SecureNode(folder, configs -> configs.meteredQueues("jobs/"));
         TrialAccess.enable(node.root);
         node.change(AccessChange.newBuilder()
                 .setAddUser(UserChange.newBuilder().setName("ann").setPassword(PASSWORD)));
@@ -145,6 +148,33 @@ class AuthenticatedNodeTest {
     }
 
     @Test
+    void metrics_showOnlyTheQueuesThatTheUserMayInspect() throws Exception {
+        Grant.Builder mail = Grant.newBuilder().setRight(Right.RIGHT_READ).setName("jobs/mail");
+        node.change(AccessChange.newBuilder().setAddRole("mailer"));
+        node.change(AccessChange.newBuilder()
+                .setGrant(Role.newBuilder().setName("mailer").addGrants(mail)));
+        node.change(AccessChange.newBuilder()
+                .setAddUser(UserChange.newBuilder().setName("max").addAddRoles("mailer")));
+        AdminLogin max = login(addToken("max", 600_000));
+        try (RawStream app = node.stream(node.login("app"))) {
+            app.open();
+            app.call(Requests.openQueue(1, "jobs/mail"));
+            app.call(Requests.openQueue(2, "jobs/secret"));
+        }
+        AdminLogin root = node.login("root");
+        eventually(
+                "it is metered",
+                SecureNode.PATIENCE,
+                () -> node.http(root, "GET", "/metrics").contains("jobs/secret"));
+
+        assertThat(node.http(ann, "GET", "/metrics"))
+                .contains("holdfast_waiters")
+                .doesNotContain("jobs/");
+        assertThat(node.http(max, "GET", "/metrics")).contains("jobs/mail").doesNotContain("jobs/secret");
+        assertThat(node.http(root, "GET", "/metrics")).contains("jobs/mail", "jobs/secret");
+    }
+
+    @Test
     void session_needsCredentials_andIsResumedOnlyByItsUser() {
         try (RawStream stranger = node.stream(node.anonymous());
                 RawStream own = node.stream(node.login("app"));
@@ -213,7 +243,10 @@ class AuthenticatedNodeTest {
             app.call(delete(5, "missing"));
             app.call(delete(6, "held"));
             app.send(delete(9, "skipped")); // after a gap, so it has no outcome
-            eventually("it is audited", SecureNode.PATIENCE, () -> node.audit("objects").contains("skipped"));
+            eventually(
+                    "it is audited",
+                    SecureNode.PATIENCE,
+                    () -> node.audit("objects").contains("skipped"));
         }
 
         assertThat(node.audit("objects").lines().map(line -> line.replaceAll(".*\"action\":|[\"}]", "")))
@@ -234,7 +267,8 @@ class AuthenticatedNodeTest {
     private static Command forceRelease(long sequence, long lock) {
         return Command.newBuilder()
                 .setSequence(sequence)
-                .setLock(LockCommand.newBuilder().setObject(lock).setForceRelease(LockForceRelease.getDefaultInstance()))
+                .setLock(
+                        LockCommand.newBuilder().setObject(lock).setForceRelease(LockForceRelease.getDefaultInstance()))
                 .build();
     }
 
