@@ -17,6 +17,7 @@ import io.holdfast.server.access.Authenticator;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.access.LoginException;
 import io.holdfast.server.access.NodePolicy;
+import io.holdfast.server.access.UserShares;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.gateway.ClientConnections;
@@ -58,6 +59,17 @@ public final class CallGuard implements ServerInterceptor {
     /** Returns the caller of the call that this thread serves. */
     static Login login() {
         return Objects.requireNonNull(LOGIN.get(), "the call has not passed the guard");
+    }
+
+    /** Returns the id of the user of the call that this thread serves, which may need no credentials. */
+    static long user() {
+        Login login = LOGIN.get();
+        return login == null ? UserShares.NO_USER : login.user();
+    }
+
+    /** Returns a context in which calls belong to that caller. */
+    static Context withLogin(Context context, Login login) {
+        return context.withValue(LOGIN, login);
     }
 
     @Override
@@ -112,7 +124,7 @@ public final class CallGuard implements ServerInterceptor {
 
     private <Q, R> ServerCall.Listener<Q> start(
             Context context, Login login, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        Context known = context.withValue(LOGIN, login);
+        Context known = withLogin(context, login);
         String name = String.valueOf(call.getMethodDescriptor().getBareMethodName());
         if (FOR_USERS.contains(name) || NOT_AUDITED.contains(name)) {
             return Contexts.interceptCall(known, call, headers, next);

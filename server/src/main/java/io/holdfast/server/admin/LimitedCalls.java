@@ -4,6 +4,7 @@ package io.holdfast.server.admin;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.server.access.UserShares;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LimitReachedException;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class LimitedCalls {
     private final String limitName;
     private final int limit;
     private final LimitMetrics metrics;
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final UserShares inFlight;
     private final ThreadPoolExecutor threads;
 
     /** Task whose failure is reported to the caller. */
@@ -43,13 +43,14 @@ final class LimitedCalls {
      * @param threadCount number of threads that run calls; other calls wait for a thread
      * @param what the name of the calls in refusals, for example {@code stale reads}
      * @param limitName the name of the limit in refusals
-     * @param limit maximum number of calls in flight
+     * @param limit maximum number of calls in flight, without the reserve of {@link UserShares}
      */
     LimitedCalls(String threadName, int threadCount, String what, String limitName, int limit, LimitMetrics metrics) {
         this.what = what;
         this.limitName = limitName;
         this.limit = limit;
         this.metrics = metrics;
+        this.inFlight = new UserShares(limit);
         int atOnce = Math.min(limit, threadCount);
         this.threads = new ThreadPoolExecutor( // the limit bounds the queue
                 atOnce, atOnce, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
@@ -58,7 +59,7 @@ final class LimitedCalls {
                     return thread;
                 });
         threads.allowCoreThreadTimeOut(true);
-        metrics.watch(limitName, limit, inFlight, AtomicInteger::get);
+        metrics.watch(limitName, limit, inFlight, UserShares::used);
     }
 
     /** Answers the call with the result of the task, or with its failure. */
@@ -88,11 +89,12 @@ final class LimitedCalls {
      */
     <T> void answer(StreamObserver<T> caller, Supplier<CompletableFuture<T>> begin) {
         CompletableFuture<Void> closed = new CompletableFuture<>();
-        if (admit(caller, () -> closed.complete(null))) {
+        long user = CallGuard.user();
+        if (admit(caller, user, () -> closed.complete(null))) {
             CompletableFuture<T> result = begin.get();
             CompletableFuture<Void> answered = result.handle((value, failure) -> respond(caller, value, failure));
             CompletableFuture<Void> unused =
-                    CompletableFuture.allOf(closed, answered).thenRun(inFlight::decrementAndGet);
+                    CompletableFuture.allOf(closed, answered).thenRun(() -> inFlight.release(user));
         }
     }
 
@@ -105,20 +107,20 @@ final class LimitedCalls {
     <T> void await(
             StreamObserver<T> caller, Supplier<CompletableFuture<T>> begin, Consumer<CompletableFuture<T>> leave) {
         CompletableFuture<Void> closed = new CompletableFuture<>();
-        if (admit(caller, () -> closed.complete(null))) {
+        long user = CallGuard.user();
+        if (admit(caller, user, () -> closed.complete(null))) {
             CompletableFuture<T> awaited = begin.get();
             CompletableFuture<Void> unused = awaited.handle((value, failure) -> respond(caller, value, failure));
             unused = closed.thenRun(() -> {
-                inFlight.decrementAndGet();
+                inFlight.release(user);
                 leave.accept(awaited);
             });
         }
     }
 
     /** Counts the call. If the limit is reached, refuses the call and returns false. */
-    private boolean admit(StreamObserver<?> caller, Runnable closed) {
-        if (inFlight.incrementAndGet() > limit) {
-            inFlight.decrementAndGet();
+    private boolean admit(StreamObserver<?> caller, long user, Runnable closed) {
+        if (!inFlight.tryTake(user)) {
             fail(
                     caller,
                     new LimitReachedException(

@@ -104,8 +104,8 @@ public final class Console implements HttpPort.Handler {
         }
         return security.authenticator()
                 .authenticate(request.credentials(), policy)
-                .thenCompose(login ->
-                        (isAction ? actions : reads).run(() -> answer(name, route, new ApiCall(request, login))))
+                .thenCompose(login -> (isAction ? actions : reads)
+                        .run(login.user(), () -> answer(name, route, new ApiCall(request, login))))
                 .exceptionally(failure -> WebResponse.refused(failure, Console::problem));
     }
 

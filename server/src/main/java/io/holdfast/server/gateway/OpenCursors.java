@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.CursorOpened;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.server.access.UserShares;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.core.QueryRefusals;
@@ -31,10 +32,10 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenCursors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenCursors.class);
-    /** Maximum number of open cursors on this node. */
+    /** Maximum number of open cursors on this node, without the reserve of {@link UserShares}. */
     private static final int CURSORS_PER_NODE = 1_024;
 
-    /** Maximum number of queries that wait for the thread. */
+    /** Maximum number of queries of cursors that wait for the thread, without the reserve. */
     private static final int QUEUED_QUERIES = 8_192;
 
     /** Maximum number of batches with deferred queries. Each one keeps the rows that its entry has changed. */
@@ -43,23 +44,28 @@ final class OpenCursors implements AutoCloseable {
     private static final long UNUSED_NANOS = 60_000_000_000L;
 
     private final ConcurrentHashMap<Long, Open> open = new ConcurrentHashMap<>();
+    private final UserShares cursorShares = new UserShares(CURSORS_PER_NODE);
+    private final UserShares queryShares = new UserShares(QUEUED_QUERIES);
     private final SecureRandom random = new SecureRandom();
     private final AtomicInteger deferringBatches = new AtomicInteger();
     private final ThreadPoolExecutor reader;
 
     private static final class Open {
         final SessionStream stream;
+        final long user;
         final StateCursor cursor;
         volatile long usedAt = System.nanoTime();
 
-        Open(SessionStream stream, StateCursor cursor) {
+        Open(SessionStream stream, long user, StateCursor cursor) {
+            this.user = user;
             this.stream = stream;
             this.cursor = cursor;
         }
     }
 
     OpenCursors(String node) {
-        reader = new ThreadPoolExecutor(1, 1, 0, SECONDS, new ArrayBlockingQueue<>(QUEUED_QUERIES), task -> {
+        // The queue also has room for the reserve of the shares, and for deferred queries.
+        reader = new ThreadPoolExecutor(1, 1, 0, SECONDS, new ArrayBlockingQueue<>(2 * QUEUED_QUERIES), task -> {
             Thread thread = new Thread(task, "cursors-" + node);
             thread.setDaemon(true);
             return thread;
@@ -72,16 +78,23 @@ final class OpenCursors implements AutoCloseable {
      * @return the answer for the client
      */
     Answer open(SessionStream stream, Kernel kernel) {
-        if (open.size() >= CURSORS_PER_NODE) {
-            return exhausted("cursors-per-node", CURSORS_PER_NODE);
-        }
         if (open.values().stream().filter(each -> each.stream == stream).count() >= Limits.CURSORS_PER_SESSION) {
             return exhausted("cursors-per-session", Limits.CURSORS_PER_SESSION);
         }
-        StateCursor cursor = kernel.openCursor();
+        long user = stream.identity.caller().user();
+        if (!cursorShares.tryTake(user)) {
+            return exhausted("cursors-per-node", CURSORS_PER_NODE);
+        }
+        StateCursor cursor;
+        try {
+            cursor = kernel.openCursor();
+        } catch (RuntimeException e) {
+            cursorShares.release(user);
+            throw e;
+        }
         // A random number cannot be that of a cursor on another leader or of another stream.
         long number = 1 + random.nextLong(Long.MAX_VALUE);
-        open.put(number, new Open(stream, cursor));
+        open.put(number, new Open(stream, user, cursor));
         if (stream.isClosed()) {
             closeAll(stream);
         }
@@ -103,7 +116,13 @@ final class OpenCursors implements AutoCloseable {
 
     /** Answers a query of a cursor on the separate thread, and then releases the share. */
     void query(SessionStream stream, Query query, WindowShare share) {
+        long user = stream.identity.caller().user();
+        if (!queryShares.tryTake(user)) {
+            refuse(stream);
+            return;
+        }
         boolean isAccepted = submit(() -> {
+            queryShares.release(user);
             try {
                 answerAndSend(stream, query, () -> answer(stream, query));
             } finally {
@@ -111,6 +130,7 @@ final class OpenCursors implements AutoCloseable {
             }
         });
         if (!isAccepted) {
+            queryShares.release(user);
             refuse(stream);
         }
     }
@@ -223,7 +243,9 @@ final class OpenCursors implements AutoCloseable {
     }
 
     private void close(long number, Open closing) {
-        open.remove(number, closing);
+        if (open.remove(number, closing)) {
+            cursorShares.release(closing.user);
+        }
         closing.cursor.close();
     }
 

@@ -54,7 +54,7 @@ public final class HealthPages implements HttpPort.Handler {
             case "/metrics" ->
                 authenticate
                         .apply(request.credentials())
-                        .thenCompose(login -> scrapes.run(() -> metrics(request, login)))
+                        .thenCompose(login -> scrapes.run(login.user(), () -> metrics(request, login)))
                         .exceptionally(failure -> WebResponse.refused(failure, WebResponse::text));
             default -> others.handle(request);
         };

@@ -2,9 +2,9 @@
 package io.holdfast.server.http;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import java.util.concurrent.ArrayBlockingQueue;
+import io.holdfast.server.access.UserShares;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -14,26 +14,40 @@ public final class WebThreads {
     private static final int QUEUED = 64;
 
     private final ThreadPoolExecutor threads;
+    private final UserShares shares;
 
     /** Creates the pool. Its threads end when they are idle. */
     public WebThreads(String name, int count) {
+        shares = new UserShares(QUEUED + count);
         threads = new ThreadPoolExecutor(
                 count,
                 count,
                 30,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUED),
+                new LinkedBlockingQueue<>(), // the shares bound it
                 new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns the response of a task. */
+    /** Returns the response of a task for a caller without a user. */
     public CompletableFuture<WebResponse> run(Supplier<WebResponse> task) {
-        try {
-            return CompletableFuture.supplyAsync(task, threads);
-        } catch (RejectedExecutionException e) {
+        return run(UserShares.NO_USER, task);
+    }
+
+    /** Returns the response of a task, which counts against the share of a user. */
+    public CompletableFuture<WebResponse> run(long user, Supplier<WebResponse> task) {
+        if (!shares.tryTake(user)) {
             return CompletableFuture.completedFuture(
                     WebResponse.text(503, "More than " + QUEUED + " HTTP requests wait. Try again later."));
         }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return task.get();
+                    } finally {
+                        shares.release(user);
+                    }
+                },
+                threads);
     }
 }

@@ -4,8 +4,10 @@ package io.holdfast.server.admin;
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.holdfast.server.access.Login;
 import io.holdfast.server.fixture.FakeServerCall;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -129,6 +131,26 @@ class LimitedCallsTest {
         Call fourth = new Call();
         calls.run(fourth, () -> "four");
         assertThat(fourth.answer.join()).isEqualTo("four");
+    }
+
+    private Call callOf(long user) {
+        Call call = new Call();
+        CallGuard.withLogin(Context.current(), new Login(user, "u" + user, "", policy -> true))
+                .run(() -> calls.run(call, () -> "answer"));
+        return call;
+    }
+
+    @Test
+    void userThatReachesTheLimit_leavesAShareForAnother() {
+        callOf(1);
+        callOf(1);
+        assertThat(callOf(1).failure().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+
+        Call other = callOf(2);
+        assertThat(other.answer.join()).isEqualTo("answer");
+        other.isRead();
+        awaitUsed(2);
+        assertThat(callOf(2).answer.join()).isEqualTo("answer");
     }
 
     @Test

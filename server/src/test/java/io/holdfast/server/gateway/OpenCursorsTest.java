@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Securities;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreReader;
@@ -21,14 +22,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that cursors are closed, so that the store does not keep their data. */
 class OpenCursorsTest {
     private final AtomicInteger snapshots = new AtomicInteger();
+    /** Scans of cursors wait for this future. */
+    private volatile CompletableFuture<Void> scans = CompletableFuture.completedFuture(null);
+
     private final Kernel kernel = new Kernel(new CountingStore());
     private final Gateway gateway = new Gateway(
             Configs.of("cursors", Path.of("unused"), 1).node("n1"),
@@ -107,6 +114,52 @@ class OpenCursorsTest {
         assertThat(snapshots).hasValue(Limits.CURSORS_PER_SESSION);
     }
 
+    private SessionStream streamOf(long user, FakeClient receiver) {
+        SessionStream connected = (SessionStream) gateway.connect(receiver);
+        connected.identity.attached(new Caller(user, 0));
+        return connected;
+    }
+
+    @Test
+    void userThatHasAllCursors_leavesAShareForAnother() {
+        List<SessionStream> greedy =
+                Stream.generate(() -> streamOf(1, new FakeClient())).limit(64).toList();
+        greedy.forEach(each -> IntStream.range(0, Limits.CURSORS_PER_SESSION).forEach(i -> cursors.open(each, kernel)));
+        SessionStream further = streamOf(1, new FakeClient());
+        assertThat(snapshots).hasValue(1_024);
+        assertThat(cursors.open(further, kernel).getRefused().getBound()).isEqualTo("cursors-per-node");
+
+        assertThat(cursors.open(streamOf(2, new FakeClient()), kernel).hasCursor())
+                .isTrue();
+        cursors.closeAll(greedy.get(0));
+        assertThat(cursors.open(further, kernel).hasCursor()).isTrue();
+    }
+
+    @Test
+    void userThatFillsTheQueueOfQueries_endsOnlyItsOwnStream() {
+        SessionStream greedy = streamOf(1, new FakeClient());
+        FakeClient receiver = new FakeClient();
+        SessionStream other = streamOf(2, receiver);
+        long cursor = cursors.open(greedy, kernel).getCursor().getCursor();
+        RequestWindow window = new RequestWindow(greedy, new ResultSizes(), new AtomicLong());
+        scans = new CompletableFuture<>();
+        try {
+            cursors.query(greedy, names(cursor).build(), window.take(0));
+            eventually("the thread waits", Duration.ofSeconds(30), () -> scans.getNumberOfDependents() > 0);
+            IntStream.range(0, 8_192)
+                    .forEach(i -> cursors.query(greedy, names(cursor).build(), window.take(0)));
+            assertThat(greedy.isClosed()).isFalse();
+            cursors.query(greedy, names(cursor).build(), window.take(0));
+            assertThat(greedy.isClosed()).isTrue();
+
+            cursors.query(other, names(1).build(), window.take(0));
+        } finally {
+            scans.complete(null);
+        }
+        eventually("it is answered", Duration.ofSeconds(30), () -> !receiver.frames.isEmpty());
+        assertThat(receiver.frames.get(0).hasResults()).isTrue();
+    }
+
     @Test
     void unusedCursor_isClosed() {
         long used = opened();
@@ -157,6 +210,7 @@ class OpenCursorsTest {
 
                 @Override
                 public RowIterator scan(byte[] from, byte[] to) {
+                    scans.join();
                     return snapshot.scan(from, to);
                 }
 
