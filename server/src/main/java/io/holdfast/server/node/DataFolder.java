@@ -25,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,13 @@ final class DataFolder implements AutoCloseable {
             }
             check(config, path, identity);
             Volumes.requireOne(path);
-            LogCheck.run(ClusterIds.group(config.cluster(), identity.getProperty(CLUSTER_ID, "")), path);
+            RaftGroupId group = ClusterIds.group(config.cluster(), identity.getProperty(CLUSTER_ID, ""));
+            LogCheck.run(group, path);
+            if (config.self().name().equals(identity.getProperty(RESTORED_ON)) && !LogCheck.hasSnapshot(group, path)) {
+                throw new NodeStartException("the data folder " + path + " has lost its restored state; empty the"
+                        + " folder, and restore the backup again, or run 'bin/holdfast member replace "
+                        + config.self().name() + "' if the other nodes serve");
+            }
             return new DataFolder(path, channel, identity);
         } catch (DamagedLogException e) {
             close(channel);
@@ -159,10 +166,23 @@ final class DataFolder implements AutoCloseable {
                     + cluster + ", not to " + config.self().name() + " of " + config.cluster()
                     + "; configure the right folder");
         }
+        if (!isConsistent(identity)) {
+            throw lostLog(config, path, "has a damaged file " + IDENTITY);
+        }
         boolean lacksMark = identity.containsKey(MARKED) && !LogMark.exists(path);
         if (!identity.getProperty("peers", "").isEmpty() && (lacksMark || !Files.isDirectory(path.resolve(RAFT)))) {
             throw lostLog(config, path, "has lost its Raft log");
         }
+    }
+
+    /** Returns whether the identity has an incarnation, and whether its members, if it has any, include this node. */
+    private static boolean isConsistent(Properties identity) {
+        String incarnation = identity.getProperty("incarnation", "");
+        String peers = identity.getProperty("peers", "");
+        String self = PeerIds.of(identity.getProperty("node", ""), incarnation).toString();
+        return !incarnation.isEmpty()
+                && identity.getProperty(PEERS_INDEX, "0").matches("\\d{1,18}")
+                && (peers.isEmpty() || List.of(peers.split(",", -1)).contains(self));
     }
 
     private static NodeStartException lostLog(NodeConfig config, Path path, String what) {

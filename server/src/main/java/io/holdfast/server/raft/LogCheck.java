@@ -32,8 +32,6 @@ public final class LogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
     private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
-    /** Name of Ratis' file with the current term and vote. */
-    private static final String VOTES = "raft-meta";
 
     /** File of the log. An open segment has no last entry yet. */
     private record Segment(Path file, long first, long last, boolean open) {}
@@ -43,6 +41,9 @@ public final class LogCheck {
 
     private final List<Tail> tails = new ArrayList<>();
     private long first = Long.MAX_VALUE;
+    /** Index after the entries that were read so far. */
+    private long next;
+
     private TermIndex last;
 
     private LogCheck(TermIndex snapshot) {
@@ -58,11 +59,20 @@ public final class LogCheck {
     public static void run(RaftGroupId cluster, Path dataFolder) throws IOException {
         GroupFolder group = GroupFolder.of(cluster, dataFolder);
         SnapshotInstallRecovery.repair(group.path());
-        LogCheck check = of(LogMark.read(dataFolder), SnapshotFolder.latestIn(group.snapshots()), group.log());
+        TermIndex mark = LogMark.read(dataFolder);
+        LogCheck check = of(mark, SnapshotFolder.checkLatestIn(group.snapshots()), group.log());
+        SnapshotFolder.checkLatestIn(dataFolder.resolve(Seed.FOLDER));
+        RaftMetadata.check(group, mark);
         if (check.hasGap()) {
             VoteGuard.restrict(dataFolder); // must run first: the repair removes the traces of the gap
         }
         check.repair();
+    }
+
+    /** Returns whether a data folder has a snapshot, or a restored state that becomes one. */
+    public static boolean hasSnapshot(RaftGroupId cluster, Path dataFolder) throws IOException {
+        Path snapshots = GroupFolder.of(cluster, dataFolder).snapshots();
+        return SnapshotFolder.latestIn(snapshots).getIndex() >= 0 || Seed.index(dataFolder.resolve(Seed.FOLDER)) >= 0;
     }
 
     /**
@@ -76,8 +86,12 @@ public final class LogCheck {
         for (Segment segment : segments(logFolder)) {
             check.read(segment);
         }
+        if (check.first != Long.MAX_VALUE && check.first > snapshot.getIndex() + 1) {
+            throw new DamagedLogException(
+                    "it begins with entry " + check.first + ", but the snapshot before it ends with " + text(snapshot));
+        }
         if (mark.getIndex() >= 0) {
-            check.requireAllApplied(mark, snapshot, logFolder);
+            check.requireAllApplied(mark, logFolder);
         }
         return check;
     }
@@ -122,7 +136,11 @@ public final class LogCheck {
                 tails.add(new Tail(segment.file(), scan));
             }
             if (scan.entries() > 0) {
+                if (first != Long.MAX_VALUE && segment.first() > next) {
+                    throw new DamagedLogException("it lacks the entries " + next + " to " + (segment.first() - 1));
+                }
                 first = Math.min(first, segment.first());
+                next = segment.first() + scan.entries();
                 LogEntryProto entry = LogEntryProto.parseFrom(bytes.duplicate()
                         .position(SegmentScan.contentAt(bytes, scan.lastAt()))
                         .limit(scan.end() - SegmentScan.CHECKSUM_BYTES));
@@ -135,16 +153,12 @@ public final class LogCheck {
         return one.compareTo(other) < 0 ? other : one;
     }
 
-    private void requireAllApplied(TermIndex mark, TermIndex snapshot, Path logFolder) throws DamagedLogException {
+    private void requireAllApplied(TermIndex mark, Path logFolder) throws DamagedLogException {
         if (last.compareTo(mark) < 0) {
             throw new DamagedLogException("it ends with " + text(last) + ", but the node has applied " + text(mark));
         }
-        if (first != Long.MAX_VALUE && first > snapshot.getIndex() + 1) {
-            throw new DamagedLogException(
-                    "it begins with entry " + first + ", but the snapshot before it ends with " + text(snapshot));
-        }
-        if (!Files.exists(logFolder.resolve(VOTES))) {
-            throw new DamagedLogException("its file " + VOTES + " is missing");
+        if (!Files.exists(logFolder.resolve(RaftMetadata.VOTES))) {
+            throw new DamagedLogException("its file " + RaftMetadata.VOTES + " is missing");
         }
     }
 

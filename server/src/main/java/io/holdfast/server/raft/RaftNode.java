@@ -131,7 +131,7 @@ public final class RaftNode implements AutoCloseable {
      * and continues.
      */
     public CompletableFuture<Long> takeSnapshot() {
-        return write(false).thenCompose(index -> announceSnapshot());
+        return write(false).thenComposeAsync(index -> announceSnapshot(), preparing);
     }
 
     /** Takes a snapshot from which this node can restart. Ratis does not receive it, so the log stays. */
@@ -153,6 +153,11 @@ public final class RaftNode implements AutoCloseable {
 
     /** Reports the written snapshot to Ratis, which purges the log before it. Then deletes older snapshots. */
     private CompletableFuture<Long> announceSnapshot() {
+        try {
+            RaftMetadata.copyMembers(group);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
         RetainedSegments retained = RetainedSegments.in(group.log());
         // Ratis does not cancel the timer of a completed request, so the timer of an earlier request can fail this one.
         return requestSnapshot()

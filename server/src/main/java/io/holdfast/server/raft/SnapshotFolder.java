@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.statemachine.rows.MetaRow;
+import io.holdfast.statemachine.store.CheckpointCheck;
+import io.holdfast.statemachine.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +41,12 @@ final class SnapshotFolder implements StateMachineStorage {
      * postponed during a transfer; if two are taken nevertheless, Ratis starts again with the latest one.
      */
     private static final int KEPT = 2;
+
+    /**
+     * Number of entries by which a state of cluster version 1 may be behind its name. The first release named a
+     * snapshot after the last entry of any type, and the state does not count entries with members.
+     */
+    private static final int FIRST_RELEASE_ENTRIES = 64;
 
     private @Nullable Path folder;
     private volatile @Nullable FileListSnapshotInfo latest;
@@ -172,6 +182,32 @@ final class SnapshotFolder implements StateMachineStorage {
     static TermIndex latestIn(Path folder) throws IOException {
         List<Path> snapshots = Files.isDirectory(folder) ? snapshots(folder) : List.of();
         return snapshots.isEmpty() ? TermIndex.INITIAL_VALUE : at(snapshots.get(snapshots.size() - 1));
+    }
+
+    /**
+     * Reads all files of the latest snapshot in a folder, and returns its last entry.
+     *
+     * @throws DamagedLogException if a file is damaged, or if the state is not at the entry in the snapshot's name
+     */
+    static TermIndex checkLatestIn(Path folder) throws IOException {
+        TermIndex named = latestIn(folder);
+        if (named.getIndex() < 0) {
+            return named;
+        }
+        MetaRow meta;
+        try {
+            meta = CheckpointCheck.read(folder.resolve(name(named)));
+        } catch (StoreException e) {
+            throw new DamagedLogException("its " + name(named) + " cannot be read (" + e.getMessage() + ")", e);
+        }
+        long behind = named.getIndex() - meta.getAppliedIndex();
+        boolean isExact = behind == 0 && meta.getAppliedTerm() == named.getTerm();
+        boolean isOfFirstRelease = meta.getVersion() <= ClusterVersions.FIRST && meta.getAppliedIndex() > 0;
+        if (!isExact && !(isOfFirstRelease && behind > 0 && behind <= FIRST_RELEASE_ENTRIES)) {
+            throw new DamagedLogException("its " + name(named) + " has the state after entry " + meta.getAppliedIndex()
+                    + " of term " + meta.getAppliedTerm());
+        }
+        return named;
     }
 
     private List<Path> snapshots() throws IOException {

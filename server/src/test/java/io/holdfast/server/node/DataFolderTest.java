@@ -12,16 +12,17 @@ import io.holdfast.server.raft.PeerIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataFolderTest {
-    private static final List<String> PEERS = List.of("n1~a", "n2~b", "n3~c");
-
     @TempDir
     private Path folder;
 
@@ -34,6 +35,10 @@ class DataFolderTest {
         configs = Configs.of("blue", folder, 3);
         config = configs.node("n1");
         data = config.self().data();
+    }
+
+    private static List<String> peers(DataFolder own) {
+        return List.of(own.peerId().toString(), "n2~b", "n3~c");
     }
 
     @Test
@@ -51,12 +56,12 @@ class DataFolderTest {
         String incarnation;
         try (DataFolder opened = DataFolder.open(config)) {
             incarnation = opened.incarnation();
-            opened.joined("5f3a", PEERS, 0);
+            opened.joined("5f3a", peers(opened), 0);
         }
 
         try (DataFolder again = DataFolder.open(config)) {
             assertThat(again.incarnation()).isEqualTo(incarnation);
-            assertThat(again.peers()).isEqualTo(PEERS);
+            assertThat(again.peers()).isEqualTo(peers(again));
             assertThat(again.cluster()).isEqualTo("5f3a");
         }
     }
@@ -64,7 +69,7 @@ class DataFolderTest {
     @Test
     void folder_ofAnEarlierRelease_isOfAClusterWithoutAnId() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS, 0);
+            opened.joined("5f3a", peers(opened), 0);
         }
         Path identity = data.resolve("identity.properties");
         Files.write(
@@ -74,7 +79,7 @@ class DataFolderTest {
                         .toList());
 
         try (DataFolder again = DataFolder.open(config)) {
-            assertThat(again.peers()).isEqualTo(PEERS);
+            assertThat(again.peers()).isEqualTo(peers(again));
             assertThat(again.cluster()).isEmpty();
         }
     }
@@ -163,7 +168,7 @@ class DataFolderTest {
     @Test
     void member_withoutItsLog_isRefused_withInstructions() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS, 0);
+            opened.joined("5f3a", peers(opened), 0);
         }
         FileTrees.delete(data.resolve("raft"));
 
@@ -176,7 +181,7 @@ class DataFolderTest {
     @Test
     void member_whoseFolderHasOnlyItsIdentity_isRefused() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS, 0);
+            opened.joined("5f3a", peers(opened), 0);
         }
         Files.delete(data.resolve("log-mark"));
 
@@ -207,11 +212,11 @@ class DataFolderTest {
     @Test
     void member_thatWasKilledBeforeRaftStarted_isTaken() throws Exception {
         try (DataFolder opened = DataFolder.open(config)) {
-            opened.joined("5f3a", PEERS, 0);
+            opened.joined("5f3a", peers(opened), 0);
         }
 
         try (DataFolder again = DataFolder.open(config)) {
-            assertThat(again.peers()).isEqualTo(PEERS);
+            assertThat(again.peers()).isEqualTo(peers(again));
         }
     }
 
@@ -222,5 +227,17 @@ class DataFolderTest {
         assertThatThrownBy(() -> DataFolder.open(config))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith("the data folder " + data + " cannot be used: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"incarnation=", "incarnation=other", "peers=n2~b", "peers-index=x"})
+    void identity_thatContradictsItself_isRefused(String line) throws Exception {
+        try (DataFolder opened = DataFolder.open(config)) {
+            opened.joined("5f3a", peers(opened), 0);
+        }
+        Files.writeString(data.resolve("identity.properties"), line + "\n", StandardOpenOption.APPEND);
+
+        assertThatThrownBy(() -> DataFolder.open(config))
+                .hasMessageContaining("has a damaged file identity.properties");
     }
 }

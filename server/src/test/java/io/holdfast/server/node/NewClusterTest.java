@@ -16,6 +16,7 @@ import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Eventually;
 import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.fixture.RecordedRelease;
+import io.holdfast.server.raft.FileTrees;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -189,5 +190,18 @@ class NewClusterTest {
                     () -> cluster.fatalErrors().size() == 2);
             assertThat(cluster.fatalErrors()).allMatch(reason -> reason.contains("only one may"));
         }
+    }
+
+    @Test
+    void restoredState_thatIsDamagedOrLost_preventsAStart() throws Exception {
+        new NewCluster(fresh, LATER).restore(release.backup());
+        Path seed = fresh.self().data().resolve("seed");
+        Path snapshot = seed.resolve(DataFolder.content(seed).get(0));
+
+        Files.delete(snapshot.resolve("CURRENT"));
+        assertThatThrownBy(() -> DataFolder.open(fresh)).hasMessageContaining("cannot be read");
+
+        FileTrees.delete(seed);
+        assertThatThrownBy(() -> DataFolder.open(fresh)).hasMessageContaining("has lost its restored state");
     }
 }

@@ -133,4 +133,14 @@ class LogCheckTest {
                 "it ends with entry 3 of term 2, but the node has applied entry 4 of term 2");
         assertThat(open).hasBinaryContent(segment);
     }
+
+    @Test
+    void missingSegment_isRefused_whateverWasApplied() throws IOException {
+        LogFiles.write(log.resolve("log_0-9"), 1, 0, 9);
+        LogFiles.write(log.resolve("log_inprogress_20"), 2, 20, 24);
+        requireRefused(NOTHING, TermIndex.valueOf(1, 18), "it lacks the entries 10 to 19");
+
+        Files.delete(log.resolve("log_0-9"));
+        requireRefused(NOTHING, NOTHING, "it begins with entry 20, but the snapshot before it ends with nothing");
+    }
 }

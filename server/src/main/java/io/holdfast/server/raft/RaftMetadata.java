@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.raft;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/** Checks Ratis' files with the term and with the members. They have no checksums. */
+final class RaftMetadata {
+    /** Name of Ratis' file with the current term and vote. */
+    static final String VOTES = "raft-meta";
+
+    /** Name of Ratis' file with the last applied entry that has members. */
+    private static final String MEMBERS = "raft-meta.conf";
+
+    private static final String MEMBERS_COPY = "members-copy";
+    private static final Pattern TERM = Pattern.compile("^term=(\\d{1,18})$", Pattern.MULTILINE);
+
+    private RaftMetadata() {}
+
+    /**
+     * Copies the file with the members, before the log that also has them is purged. The copy only serves
+     * {@link #check}, so it need not be durable.
+     */
+    static void copyMembers(GroupFolder group) throws IOException {
+        Path members = group.log().resolve(MEMBERS);
+        if (Files.exists(members)) {
+            Files.write(group.path().resolve(MEMBERS_COPY), Files.readAllBytes(members));
+        }
+    }
+
+    /**
+     * Refuses content that Ratis would accept although it has changed. Ratis itself does not start without a term, and
+     * uses the members of the node's identity if it cannot read its own.
+     *
+     * @param mark the last entry that the node is known to have applied
+     */
+    static void check(GroupFolder group, TermIndex mark) throws IOException {
+        Matcher term = TERM.matcher(new String(bytes(group.log().resolve(VOTES)), StandardCharsets.ISO_8859_1));
+        if (term.find() && Long.parseLong(term.group(1)) < mark.getTerm()) {
+            throw new DamagedLogException("its file " + VOTES + " has the term " + term.group(1)
+                    + ", but the node has applied an entry of term " + mark.getTerm());
+        }
+        LogEntryProto members = entry(group.log().resolve(MEMBERS));
+        LogEntryProto copy = entry(group.path().resolve(MEMBERS_COPY));
+        if (members.hasConfigurationEntry()
+                && copy.hasConfigurationEntry()
+                && members.getIndex() == copy.getIndex()
+                && !peers(members).equals(peers(copy))) {
+            throw new DamagedLogException("its file " + MEMBERS + " has the members " + peers(members) + ", but "
+                    + MEMBERS_COPY + " has " + peers(copy));
+        }
+    }
+
+    private static byte[] bytes(Path file) throws IOException {
+        return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    }
+
+    private static LogEntryProto entry(Path file) throws IOException {
+        try {
+            return LogEntryProto.parseFrom(bytes(file));
+        } catch (InvalidProtocolBufferException e) {
+            return LogEntryProto.getDefaultInstance();
+        }
+    }
+
+    private static List<String> peers(LogEntryProto entry) {
+        return entry.getConfigurationEntry().getPeersList().stream()
+                .map(peer -> peer.getId().toStringUtf8())
+                .sorted()
+                .toList();
+    }
+}
