@@ -40,14 +40,18 @@ public final class LogCheck {
     private record Tail(Path file, SegmentScan scan) {}
 
     private final List<Tail> tails = new ArrayList<>();
-    private long first = Long.MAX_VALUE;
-    /** Index after the entries that were read so far. */
-    private long next;
+    private final TermIndex snapshot;
+    /** Segments with entries, without a hole between them. */
+    private final List<Path> connected = new ArrayList<>();
+    /** Segments that an installed snapshot has replaced, oldest first. Ratis cannot append after them. */
+    private final List<Path> replaced = new ArrayList<>();
 
-    private TermIndex last;
+    private long first = Long.MAX_VALUE;
+    /** Last entry in the segments that were read so far. */
+    private TermIndex end = TermIndex.INITIAL_VALUE;
 
     private LogCheck(TermIndex snapshot) {
-        this.last = snapshot;
+        this.snapshot = snapshot;
     }
 
     /**
@@ -65,6 +69,9 @@ public final class LogCheck {
         RaftMetadata.check(group, mark);
         if (check.hasGap()) {
             VoteGuard.restrict(dataFolder); // must run first: the repair removes the traces of the gap
+        }
+        if (Files.isDirectory(group.path())) {
+            FileTrees.syncEntry(group.path()); // after a kill, the name of an installed snapshot may not be durable
         }
         check.repair();
     }
@@ -85,6 +92,9 @@ public final class LogCheck {
         LogCheck check = new LogCheck(snapshot);
         for (Segment segment : segments(logFolder)) {
             check.read(segment);
+        }
+        if (check.end.getIndex() < snapshot.getIndex() || check.end.getTerm() < snapshot.getTerm()) {
+            check.replaceConnected();
         }
         if (check.first != Long.MAX_VALUE && check.first > snapshot.getIndex() + 1) {
             throw new DamagedLogException(
@@ -136,17 +146,31 @@ public final class LogCheck {
                 tails.add(new Tail(segment.file(), scan));
             }
             if (scan.entries() > 0) {
-                if (first != Long.MAX_VALUE && segment.first() > next) {
-                    throw new DamagedLogException("it lacks the entries " + next + " to " + (segment.first() - 1));
-                }
-                first = Math.min(first, segment.first());
-                next = segment.first() + scan.entries();
+                connect(segment);
                 LogEntryProto entry = LogEntryProto.parseFrom(bytes.duplicate()
                         .position(SegmentScan.contentAt(bytes, scan.lastAt()))
                         .limit(scan.end() - SegmentScan.CHECKSUM_BYTES));
-                last = max(last, TermIndex.valueOf(entry));
+                end = TermIndex.valueOf(entry);
             }
         }
+    }
+
+    private void connect(Segment segment) throws DamagedLogException {
+        long next = end.getIndex() + 1;
+        if (!connected.isEmpty() && segment.first() > next) {
+            if (segment.first() > snapshot.getIndex() + 1) {
+                throw new DamagedLogException("it lacks the entries " + next + " to " + (segment.first() - 1));
+            }
+            replaceConnected();
+        }
+        connected.add(segment.file());
+        first = Math.min(first, segment.first());
+    }
+
+    private void replaceConnected() {
+        replaced.addAll(connected);
+        connected.clear();
+        first = Long.MAX_VALUE;
     }
 
     private static TermIndex max(TermIndex one, TermIndex other) {
@@ -154,6 +178,7 @@ public final class LogCheck {
     }
 
     private void requireAllApplied(TermIndex mark, Path logFolder) throws DamagedLogException {
+        TermIndex last = connected.isEmpty() ? snapshot : max(snapshot, end);
         if (last.compareTo(mark) < 0) {
             throw new DamagedLogException("it ends with " + text(last) + ", but the node has applied " + text(mark));
         }
@@ -168,7 +193,8 @@ public final class LogCheck {
 
     /**
      * Truncates the log after the last whole entry, and syncs the rest. Ratis treats all entries that it reads as
-     * durable, but after a kill they may be only in the page cache.
+     * durable, but after a kill they may be only in the page cache. Also completes the purge after an installed
+     * snapshot.
      */
     void repair() throws IOException {
         for (Tail tail : tails) {
@@ -183,6 +209,10 @@ public final class LogCheck {
                 }
                 channel.force(true);
             }
+        }
+        for (Path segment : replaced) {
+            LOG.info("deleting segment that a snapshot has replaced file={}", segment);
+            Files.delete(segment);
         }
     }
 }

@@ -141,8 +141,14 @@ final class ReplicatedState extends BaseStateMachine {
         });
     }
 
+    /** Closes the state. Ratis calls this method after the last chunk of a snapshot, before it replaces any file. */
     @Override
     public void pause() {
+        try {
+            snapshots.syncReceived();
+        } catch (IOException e) { // the node keeps its state, and the leader tries again
+            throw new UncheckedIOException("the received snapshot is not installed: " + e.getMessage(), e);
+        }
         storeLock.writeLock().lock();
         try {
             getLifeCycle().transition(LifeCycle.State.PAUSING);

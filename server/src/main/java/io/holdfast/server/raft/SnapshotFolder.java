@@ -86,16 +86,14 @@ final class SnapshotFolder implements StateMachineStorage {
         latest = snapshots.isEmpty() ? null : info(snapshots.get(snapshots.size() - 1));
     }
 
-    /**
-     * Makes a snapshot that Ratis has installed durable. Ratis syncs neither its files nor the folders that it moves.
-     */
+    /** Checks a snapshot that Ratis has received and is about to install, and makes it durable. */
+    void syncReceived() throws IOException {
+        SnapshotInstallRecovery.syncReceived(folder().resolve("..").normalize());
+    }
+
+    /** Makes the new name of an installed snapshot durable. Ratis does not sync the folders that it moves. */
     void syncInstalled() throws IOException {
-        Path installed = latestFolder();
-        if (installed != null) {
-            FileTrees.sync(installed);
-            FileTrees.syncEntry(folder());
-            FileTrees.syncEntry(folder().resolve(".."));
-        }
+        FileTrees.syncEntry(folder().resolve(".."));
     }
 
     /** Returns the folder of the latest snapshot; null if there is none. */

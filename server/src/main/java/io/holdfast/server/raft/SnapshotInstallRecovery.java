@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -52,11 +53,42 @@ final class SnapshotInstallRecovery {
      * nearly full. May be called while Ratis runs.
      */
     static void deleteAbandoned(Path groupFolder) throws IOException {
-        Path received = groupFolder.resolve(RECEIVED);
-        if (!Files.isDirectory(received)) {
-            return;
+        Map<Path, FileTime> attempts = attempts(groupFolder);
+        for (Path attempt : attempts.keySet()) {
+            if (!isLatest(attempt, attempts)) {
+                LOG.info("deleting abandoned snapshot installation folder={}", attempt);
+                FileTrees.delete(attempt);
+            }
         }
+    }
+
+    /**
+     * Checks the snapshot that Ratis has received, and makes it durable. Ratis deletes the earlier snapshots and the
+     * log next, and syncs nothing itself.
+     *
+     * @throws DamagedLogException if the leader has sent a damaged snapshot
+     */
+    static void syncReceived(Path groupFolder) throws IOException {
+        Map<Path, FileTime> attempts = attempts(groupFolder);
+        for (Path attempt : attempts.keySet()) {
+            if (isLatest(attempt, attempts)) {
+                FileTrees.sync(attempt.resolve(SnapshotFolder.name(SnapshotFolder.checkLatestIn(attempt))));
+                FileTrees.syncEntry(attempt);
+            }
+        }
+    }
+
+    private static boolean isLatest(Path attempt, Map<Path, FileTime> attempts) {
+        return Collections.max(attempts.values()).equals(attempts.get(attempt));
+    }
+
+    /** Returns the folders of the attempts to install a snapshot, with the times at which they began. */
+    private static Map<Path, FileTime> attempts(Path groupFolder) throws IOException {
+        Path received = groupFolder.resolve(RECEIVED);
         Map<Path, FileTime> attempts = new HashMap<>();
+        if (!Files.isDirectory(received)) {
+            return attempts;
+        }
         try (Stream<Path> entries = Files.list(received)) {
             for (Path attempt : entries.toList()) {
                 if (attempt.getFileName().toString().startsWith(ATTEMPT)) {
@@ -64,12 +96,7 @@ final class SnapshotInstallRecovery {
                 }
             }
         }
-        for (Map.Entry<Path, FileTime> attempt : attempts.entrySet()) {
-            if (attempts.values().stream().anyMatch(other -> other.compareTo(attempt.getValue()) > 0)) {
-                LOG.info("deleting abandoned snapshot installation folder={}", attempt.getKey());
-                FileTrees.delete(attempt.getKey());
-            }
-        }
+        return attempts;
     }
 
     /** Returns the renamed folders, newest first. */

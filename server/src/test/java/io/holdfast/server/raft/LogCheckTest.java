@@ -143,4 +143,15 @@ class LogCheckTest {
         Files.delete(log.resolve("log_0-9"));
         requireRefused(NOTHING, NOTHING, "it begins with entry 20, but the snapshot before it ends with nothing");
     }
+
+    @Test
+    void logOfAnEarlierTerm_thatReachesBeyondAnInstalledSnapshot_isDeleted() throws IOException {
+        Path diverged = LogFiles.write(log.resolve("log_inprogress_0"), 1, 0, 30);
+
+        LogCheck.of(TermIndex.valueOf(1, 5), TermIndex.valueOf(1, 30), log).repair();
+        assertThat(diverged).exists();
+
+        LogCheck.of(TermIndex.valueOf(1, 5), TermIndex.valueOf(2, 20), log).repair();
+        assertThat(diverged).doesNotExist();
+    }
 }
