@@ -59,20 +59,6 @@ public final class MemberProgress {
         return followers;
     }
 
-    /** Returns the milliseconds since the leader last received responses from a majority of the voters. */
-    long majoritySilentMillis() {
-        int others = division.getRaftConf().getCurrentPeers().size() / 2;
-        return others == 0
-                ? 0
-                : followers().stream()
-                        .filter(follower -> !follower.getLearner())
-                        .mapToLong(MemberStatus::getLastContactMillis)
-                        .sorted()
-                        .skip(others - 1)
-                        .findFirst()
-                        .orElse(Long.MAX_VALUE);
-    }
-
     private long[] confirmedIndexes() {
         return Objects.requireNonNullElse(division.getInfo().getFollowerMatchIndices(), new long[0]);
     }

@@ -18,7 +18,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /** Connects the transport to the configuration, the {@link VoteGuard} and the metrics of a node. */
 record NodeHooks(
-        NodeConfig config, Optional<PortTls> tls, VoteGuard guard, FollowerTracker followers, ApplyMetrics metrics)
+        NodeConfig config,
+        Optional<PortTls> tls,
+        VoteGuard guard,
+        FollowerTracker followers,
+        PeerReports reports,
+        ApplyMetrics metrics)
         implements TransportHooks {
     @Override
     public Endpoint listenAddress() {
@@ -73,6 +78,16 @@ record NodeHooks(
         return isSafe && reply.getLastEntry().getTerm() == 0
                 ? reply.toBuilder().clearLastEntry().build()
                 : reply;
+    }
+
+    @Override
+    public void leaderReported(long term, long committed, long nanos) {
+        reports.leaderReported(term, committed, nanos);
+    }
+
+    @Override
+    public void followerReported(RaftPeerId follower, long term, long nanos) {
+        reports.followerReported(follower, term, nanos);
     }
 
     @Override

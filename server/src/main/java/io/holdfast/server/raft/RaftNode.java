@@ -57,6 +57,7 @@ public final class RaftNode implements AutoCloseable {
     private final GroupFolder group;
     private final VoteGuard votes;
     private final LogMark mark;
+    private final PeerReports reports;
     /** A new id for each start: Ratis answers a known pair of client and call from its cache. */
     private final ClientId clientId = ClientId.randomId();
 
@@ -64,14 +65,15 @@ public final class RaftNode implements AutoCloseable {
     /** Thread that writes snapshots, and waits for the disk. */
     private final ExecutorService preparing;
 
-    private RaftNode(RaftServer server, GroupFolder group, ReplicatedState state, VoteGuard votes, LogMark mark)
+    private RaftNode(RaftServer server, GroupFolder group, ReplicatedState state, NodeHooks hooks, LogMark mark)
             throws IOException {
         this.server = server;
         this.state = state;
         this.division = server.getDivision(group.id());
         this.progress = new MemberProgress(division);
         this.group = group;
-        this.votes = votes;
+        this.votes = hooks.guard();
+        this.reports = hooks.reports();
         this.mark = mark;
         this.preparing = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "snapshots-" + server.getId());
@@ -107,18 +109,19 @@ public final class RaftNode implements AutoCloseable {
                 metrics,
                 config.limits().counts().stateHashes());
         VoteGuard votes = new VoteGuard(folder, group.log());
+        NodeHooks hooks = new NodeHooks(config, tls, votes, state.followers(), new PeerReports(), metrics);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(self)
                 .setGroup(RaftGroup.valueOf(group.id(), peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RaftSettings.of(config, group.storage()))
-                .setParameters(SocketRpc.parameters(new NodeHooks(config, tls, votes, state.followers(), metrics)))
+                .setParameters(SocketRpc.parameters(hooks))
                 .setStateMachine(state)
                 .build();
         try {
             server.start();
             LogMark mark = LogMark.follow(folder, self.toString(), state::getLastAppliedTermIndex);
-            return new RaftNode(server, group, state, votes, mark);
+            return new RaftNode(server, group, state, hooks, mark);
         } catch (IOException | RuntimeException e) {
             server.close();
             state.close(); // Ratis does not close it if the start fails
@@ -212,6 +215,10 @@ public final class RaftNode implements AutoCloseable {
      */
     public long leadersCommit() {
         RaftPeerId leader = division.getInfo().getLeaderId();
+        StalenessTracker.LeaderReport report = reports.ofLeader(info().getCurrentTerm());
+        if (report != null) { // Ratis ignores the commit index in a request that does not fit its log
+            return report.committed();
+        }
         return division.getCommitInfos().stream()
                 .filter(info -> leader != null
                         && leader.equals(RaftPeerId.valueOf(info.getServer().getId())))
@@ -312,21 +319,22 @@ public final class RaftNode implements AutoCloseable {
      */
     private StalenessTracker.@Nullable LeaderReport lastReport() {
         DivisionInfo info = info();
-        if (!isMember() || state.getLastAppliedTermIndex().getTerm() != info.getCurrentTerm()) {
+        long now = System.nanoTime();
+        long term = info.getCurrentTerm();
+        if (!isMember() || state.getLastAppliedTermIndex().getTerm() != term) {
             return null;
         }
-        if (info.isLeader()) {
-            // The leader confirms entries only after it has applied them, so its state is current until another leader
-            // replaces it.
-            return info.isLeaderReady() ? new StalenessTracker.LeaderReport(progress.majoritySilentMillis(), 0) : null;
+        if (!info.isLeaderReady()) {
+            return reports.ofLeader(term);
         }
-        if (!info.isFollower() || info.getLeaderId() == null) {
-            return null;
-        }
-        // read before the commit index: a report that arrives in between can only be newer
-        long silent = leaderSilentMillis();
-        long committed = leadersCommit();
-        return committed < 0 ? null : new StalenessTracker.LeaderReport(silent, committed);
+        // The leader confirms entries only after it has applied them, so its state is current until another leader
+        // replaces it.
+        List<RaftPeerId> others = peers().stream()
+                .map(RaftPeer::getId)
+                .filter(peer -> !peer.equals(id()))
+                .toList();
+        OptionalLong at = reports.majorityAt(term, others, now);
+        return at.isPresent() ? new StalenessTracker.LeaderReport(at.getAsLong(), 0) : null;
     }
 
     public SinceSnapshot sinceSnapshot() {

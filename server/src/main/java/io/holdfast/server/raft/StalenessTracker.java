@@ -2,7 +2,6 @@
 package io.holdfast.server.raft;
 
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +23,10 @@ final class StalenessTracker {
     /**
      * Report of the leader about its commit index.
      *
-     * @param silentMillis time since the report
+     * @param at a time at which the leader had committed no later entry, in nanoseconds
      * @param committed the commit index in the report
      */
-    record LeaderReport(long silentMillis, long committed) {}
+    record LeaderReport(long at, long committed) {}
 
     /** Index that this node must apply so that its state is at least as new as that instant. */
     private record Mark(long at, long index) {}
@@ -50,11 +49,10 @@ final class StalenessTracker {
         if (report == null) {
             return;
         }
-        long reportedAt = nanoTime.getAsLong() - TimeUnit.MILLISECONDS.toNanos(report.silentMillis());
         if (report.committed() <= applied) {
-            freshAt(reportedAt);
+            freshAt(report.at());
         } else if (awaited == null) {
-            awaited = new Mark(reportedAt, report.committed());
+            awaited = new Mark(report.at(), report.committed());
         }
     }
 

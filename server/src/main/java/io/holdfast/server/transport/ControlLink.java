@@ -12,7 +12,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
@@ -36,7 +35,7 @@ final class ControlLink {
 
     private static final long PAUSE_MILLIS = 50;
 
-    private final LogAppender replicator;
+    private final Replicator replicator;
     private final PeerLink link;
     private final PeerLink entriesLink;
     private final LeadershipRounds rounds;
@@ -45,7 +44,7 @@ final class ControlLink {
     private final Thread thread;
     private long usedAt = System.nanoTime() - IDLE_NANOS;
 
-    ControlLink(LogAppender replicator, PeerLink link, PeerLink entriesLink, LeadershipRounds rounds) {
+    ControlLink(Replicator replicator, PeerLink link, PeerLink entriesLink, LeadershipRounds rounds) {
         RaftServer.Division server = replicator.getServer();
         this.replicator = replicator;
         this.link = link;
@@ -116,16 +115,16 @@ final class ControlLink {
 
     /** Sends a heartbeat that refers to no entry, and therefore commits none. */
     private void heartbeat() throws IOException {
-        AppendEntriesRequestProto request =
-                replicator
-                        .getLeaderState()
-                        .newAppendEntriesRequestProto(replicator.getFollower(), List.of(), null, 0)
-                        .toBuilder()
-                        .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
-                        .build();
+        AppendEntriesRequestProto request = replicator
+                .getLeaderState()
+                .newAppendEntriesRequestProto(replicator.getFollower(), List.of(), null, link.sinceReplyNanos())
+                .toBuilder()
+                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                .build();
+        long began = System.nanoTime();
         AppendEntriesReplyProto reply =
                 AppendEntriesReplyProto.parseFrom(link.call(FrameType.APPEND, request, timeoutMillis));
-        replicator.getFollower().updateLastRpcResponseTime();
+        replicator.replied(reply.getTerm(), began);
         if (reply.getTerm() > request.getLeaderTerm()) {
             replicator.onFollowerTerm(reply.getTerm());
         }

@@ -26,6 +26,7 @@ final class PeerLink implements AutoCloseable {
     private final Optional<PortTls> tls;
     private final int connectMillis;
     private @Nullable FrameSocket frames;
+    private long repliedAt = System.nanoTime();
     private volatile @Nullable Socket socket;
     private volatile long deadline;
     private volatile boolean calling;
@@ -51,6 +52,7 @@ final class PeerLink implements AutoCloseable {
             calling = true;
             open.write(type, request.toByteArray());
             FrameSocket.Frame reply = open.read();
+            repliedAt = System.nanoTime();
             if (reply.type() != FrameType.REPLY) {
                 throw new IOException(new String(reply.body(), StandardCharsets.UTF_8));
             }
@@ -63,6 +65,11 @@ final class PeerLink implements AutoCloseable {
         } finally {
             calling = false;
         }
+    }
+
+    /** Returns the nanoseconds since the last reply, at least 1. Only the thread that calls may use this method. */
+    long sinceReplyNanos() {
+        return Math.max(1, System.nanoTime() - repliedAt);
     }
 
     private FrameSocket connect() throws IOException {

@@ -6,12 +6,14 @@ import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -46,14 +48,16 @@ final class PeerRequests implements PeerServer.Handler {
     }
 
     @Override
-    public CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender)
-            throws IOException {
+    public CompletableFuture<? extends MessageLite> handle(
+            FrameSocket.Frame request, Predicate<String> isSender, OptionalLong repliedAt) throws IOException {
         byte[] body = request.body();
         Sender from = new Sender(isSender);
         return switch (request.type()) {
             case APPEND ->
-                append(from.sent(
-                        AppendEntriesRequestProto.parseFrom(body), AppendEntriesRequestProto::getServerRequest));
+                append(
+                        from.sent(
+                                AppendEntriesRequestProto.parseFrom(body), AppendEntriesRequestProto::getServerRequest),
+                        repliedAt);
             case SNAPSHOT ->
                 CompletableFuture.completedFuture(install(from.sent(
                         InstallSnapshotRequestProto.parseFrom(body), InstallSnapshotRequestProto::getServerRequest)));
@@ -121,8 +125,34 @@ final class PeerRequests implements PeerServer.Handler {
         return server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        RaftLog log = receiver(request.getServerRequest()).getRaftLog();
+    /**
+     * Appends entries, and reports the leader's commit index with a time at which the request did not exist yet.
+     *
+     * <p>The time of its arrival does not serve, because a request may wait in the network, or until this process
+     * continues. So the call id has the nanoseconds from the previous reply on the connection until the leader created
+     * the request. Leaders of earlier releases send 0.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request, OptionalLong repliedAt)
+            throws IOException {
+        long arrivedAt = System.nanoTime();
+        RaftRpcRequestProto header = request.getServerRequest();
+        RaftServer.Division receiver = receiver(header);
+        CompletableFuture<AppendEntriesReplyProto> reply = append(request, receiver.getRaftLog());
+        if (repliedAt.isPresent()
+                && request.getLeaderTerm() == receiver.getInfo().getCurrentTerm()) {
+            long delay = header.getCallId() == 0 ? 0 : arrivedAt - repliedAt.getAsLong() - header.getCallId();
+            for (CommitInfoProto info : request.getCommitInfosList()) {
+                if (info.getServer().getId().equals(header.getRequestorId())) {
+                    hooks.leaderReported(
+                            request.getLeaderTerm(), info.getCommitIndex(), arrivedAt - Math.max(0, delay));
+                }
+            }
+        }
+        return reply;
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request, RaftLog log)
+            throws IOException {
         if (request.getEntriesCount() == 0) {
             return server.appendEntriesAsync(request);
         }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -50,9 +51,10 @@ final class PeerServer implements AutoCloseable {
          * Returns the reply.
          *
          * @param isSender tests whether the certificate of the connection names a node; always true without TLS
+         * @param repliedAt {@link System#nanoTime} before the previous reply on the connection; empty if there is none
          */
-        CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender)
-                throws IOException;
+        CompletableFuture<? extends MessageLite> handle(
+                FrameSocket.Frame request, Predicate<String> isSender, OptionalLong repliedAt) throws IOException;
     }
 
     PeerServer(String node, InetSocketAddress address, Optional<PortTls> tls, Handler handler) throws IOException {
@@ -115,12 +117,14 @@ final class PeerServer implements AutoCloseable {
             Predicate<String> isSender = senderOf(secured);
             socket.setSoTimeout(IDLE_MILLIS);
             FrameSocket frames = new FrameSocket(secured);
-            CompletableFuture<?> replied = CompletableFuture.completedFuture(null);
+            CompletableFuture<OptionalLong> replied = CompletableFuture.completedFuture(OptionalLong.empty());
             while (!listening.isClosed()) {
                 FrameSocket.Frame request = frames.read();
-                replied.join(); // a peer that reads no replies must not occupy more and more threads
+                // a peer that reads no replies must not occupy more and more threads
+                OptionalLong repliedAt = replied.join();
                 lastUsed.replace(socket, System.nanoTime());
-                replied = handle(request, isSender).handle((reply, failure) -> reply(socket, frames, reply, failure));
+                replied = handle(request, isSender, repliedAt)
+                        .handle((reply, failure) -> reply(socket, frames, reply, failure));
             }
         } catch (IOException e) {
             LOG.debug("peer disconnected address={} cause={}", socket.getRemoteSocketAddress(), e.toString());
@@ -136,16 +140,19 @@ final class PeerServer implements AutoCloseable {
         return Certificates.nodesOf((X509Certificate) secure.getSession().getPeerCertificates()[0]);
     }
 
-    private CompletableFuture<? extends MessageLite> handle(FrameSocket.Frame request, Predicate<String> isSender) {
+    private CompletableFuture<? extends MessageLite> handle(
+            FrameSocket.Frame request, Predicate<String> isSender, OptionalLong repliedAt) {
         try {
-            return handler.handle(request, isSender);
+            return handler.handle(request, isSender, repliedAt);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private @Nullable Void reply(
+    /** Sends a reply, and returns a time before the peer has received it. */
+    private OptionalLong reply(
             Socket socket, FrameSocket frames, @Nullable MessageLite reply, @Nullable Throwable failure) {
+        long before = System.nanoTime();
         try {
             if (reply != null) {
                 frames.write(FrameType.REPLY, reply.toByteArray());
@@ -155,7 +162,7 @@ final class PeerServer implements AutoCloseable {
         } catch (IOException e) {
             disconnect(socket);
         }
-        return null;
+        return OptionalLong.of(before);
     }
 
     @Override

@@ -147,13 +147,13 @@ final class Replicator extends LogAppenderBase {
         FollowerInfo follower = getFollower();
         List<LogEntryProto> entries = entriesFrom(next);
         AppendEntriesRequestProto request =
-                getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, 0);
+                getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, link.sinceReplyNanos());
         long began = System.nanoTime();
         heartbeatAt = began + heartbeatNanos;
         follower.updateLastRpcSendTime(entries.isEmpty());
         AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
                 link.call(FrameType.APPEND, request, timeoutMillis + request.getSerializedSize() / BYTES_PER_MILLI));
-        follower.updateLastRpcResponseTime();
+        replied(reply.getTerm(), began);
         switch (reply.getResult()) {
             case SUCCESS -> {
                 if (!entries.isEmpty()) { // a heartbeat does not show that earlier entries are synced
@@ -173,6 +173,12 @@ final class Replicator extends LogAppenderBase {
             case NOT_LEADER, UNRECOGNIZED -> onFollowerTerm(reply.getTerm());
         }
         return false;
+    }
+
+    /** Notes a reply of the follower. It shows the follower's term only for the time at which its request was sent. */
+    void replied(long term, long sentAt) {
+        getFollower().updateLastRpcResponseTime();
+        hooks.followerReported(getFollowerId(), term, sentAt);
     }
 
     private List<LogEntryProto> entriesFrom(long first) throws IOException {
@@ -206,8 +212,8 @@ final class Replicator extends LogAppenderBase {
 
     /** Sends a request without entries. */
     private AppendEntriesReplyProto probe(TermIndex previous) throws IOException {
-        AppendEntriesRequestProto request =
-                getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, 0);
+        AppendEntriesRequestProto request = getLeaderState()
+                .newAppendEntriesRequestProto(getFollower(), List.of(), previous, link.sinceReplyNanos());
         return AppendEntriesReplyProto.parseFrom(link.call(FrameType.APPEND, request, timeoutMillis));
     }
 
@@ -226,9 +232,10 @@ final class Replicator extends LogAppenderBase {
         hooks.sendingSnapshot(getFollower());
         for (InstallSnapshotRequestProto chunk :
                 newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
+            long began = System.nanoTime();
             InstallSnapshotReplyProto reply =
                     InstallSnapshotReplyProto.parseFrom(link.call(FrameType.SNAPSHOT, chunk, SNAPSHOT_MILLIS));
-            getFollower().updateLastRpcResponseTime();
+            replied(reply.getTerm(), began);
             if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
                 break; // the follower has committed all entries of the snapshot
             }

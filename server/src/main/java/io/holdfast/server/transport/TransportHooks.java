@@ -38,6 +38,12 @@ public interface TransportHooks {
     /** Passes another node's request for a vote to the server, or throws if this node may not vote for it. */
     RequestVoteReplyProto receiveVote(RequestVoteRequestProto request, VoteRequests server) throws IOException;
 
+    /** Reports that the leader of a term had this commit index at a {@link System#nanoTime} of this node, or later. */
+    void leaderReported(long term, long committed, long nanos);
+
+    /** Reports that a follower was in a term at a {@link System#nanoTime} of this node, or later. */
+    void followerReported(RaftPeerId follower, long term, long nanos);
+
     /** Reports that this node begins to send a snapshot. */
     void sendingSnapshot(FollowerInfo follower);
 

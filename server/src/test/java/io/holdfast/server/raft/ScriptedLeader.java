@@ -51,6 +51,7 @@ final class ScriptedLeader implements AutoCloseable {
     private final List<RaftPeer> peers;
     private final Socket socket;
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
+    private long repliedAt = System.nanoTime();
 
     /** Starts the follower from a data folder, as a node does. */
     ScriptedLeader(Path data) throws IOException {
@@ -113,7 +114,7 @@ final class ScriptedLeader implements AutoCloseable {
     /** Returns a request that reports the leader's commit index, and lets the follower commit nothing. */
     AppendEntriesRequestProto.Builder heartbeat(long term, long committed) {
         return AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(header())
+                .setServerRequest(header().setCallId(Math.max(1, System.nanoTime() - repliedAt)))
                 .setLeaderTerm(term)
                 .setLeaderCommit(-1)
                 .addCommitInfos(ProtoUtils.toCommitInfoProto(peers.get(0), committed));
@@ -182,6 +183,7 @@ final class ScriptedLeader implements AutoCloseable {
         assertThat(in.readInt()).isEqualTo(MARK);
         boolean isReply = in.readByte() == 0;
         byte[] reply = in.readNBytes(in.readInt());
+        repliedAt = System.nanoTime();
         if (!isReply) {
             throw new IOException(new String(reply, StandardCharsets.UTF_8));
         }

@@ -15,7 +15,9 @@ class StalenessTrackerTest {
     }
 
     private void receive(long silentMillis, long committed, long applied) {
-        staleness.update(new StalenessTracker.LeaderReport(silentMillis, committed), applied);
+        staleness.update(
+                new StalenessTracker.LeaderReport(now - TimeUnit.MILLISECONDS.toNanos(silentMillis), committed),
+                applied);
     }
 
     private void requireAgeMillis(long millis) {

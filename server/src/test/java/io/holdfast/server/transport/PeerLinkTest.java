@@ -43,15 +43,16 @@ class PeerLinkTest {
     private final PeerLink link;
 
     PeerLinkTest() throws IOException {
-        server = new PeerServer("test", new InetSocketAddress(LOOPBACK, 0), Optional.empty(), (request, isSender) -> {
-            received.countDown();
-            if (request.type() == FrameType.VOTE) {
-                throw new IOException("no vote");
-            }
-            return request.type() == FrameType.TERM
-                    ? delayed
-                    : CompletableFuture.completedFuture(BytesValue.parseFrom(request.body()));
-        });
+        server = new PeerServer(
+                "test", new InetSocketAddress(LOOPBACK, 0), Optional.empty(), (request, isSender, repliedAt) -> {
+                    received.countDown();
+                    if (request.type() == FrameType.VOTE) {
+                        throw new IOException("no vote");
+                    }
+                    return request.type() == FrameType.TERM
+                            ? delayed
+                            : CompletableFuture.completedFuture(BytesValue.parseFrom(request.body()));
+                });
         link = linkTo(server.port());
     }
 
