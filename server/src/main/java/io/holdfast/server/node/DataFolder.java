@@ -10,6 +10,7 @@ import io.holdfast.server.raft.LogMark;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.PeerSet;
 import io.holdfast.server.raft.VoteGuard;
+import io.holdfast.statemachine.store.RocksLibrary;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -37,6 +38,7 @@ final class DataFolder implements AutoCloseable {
     static final String IDENTITY = "identity.properties";
     private static final String NEXT_IDENTITY = IDENTITY + ".next";
     private static final String LOCK = "lock";
+    private static final String LIBRARY = "library.tmp";
     private static final String RAFT = "raft";
     private static final String CLUSTER_ID = "cluster-id";
     private static final String PEERS_INDEX = "peers-index";
@@ -66,8 +68,8 @@ final class DataFolder implements AutoCloseable {
         Path path = config.self().data().toAbsolutePath();
         FileChannel channel = null;
         try {
-            Files.createDirectories(path);
-            channel = lock(path);
+            channel = lock(FileTrees.createPrivate(path));
+            loadLibrary(path);
             NewCluster.requireNotInterrupted(path);
             Properties identity = read(path);
             if (identity == null) {
@@ -114,6 +116,15 @@ final class DataFolder implements AutoCloseable {
         return channel;
     }
 
+    /** Loads RocksDB, if necessary through a data folder. The caller has locked that folder. */
+    static void loadLibrary(Path path) throws NodeStartException {
+        try {
+            RocksLibrary.load(path.resolve(LIBRARY));
+        } catch (IOException e) {
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
     private static @Nullable Properties read(Path path) throws IOException {
         Path file = path.resolve(IDENTITY);
         if (!Files.exists(file)) {
@@ -137,7 +148,8 @@ final class DataFolder implements AutoCloseable {
     static List<String> content(Path path) throws IOException {
         try (Stream<Path> entries = Files.list(path)) {
             return entries.map(entry -> entry.getFileName().toString())
-                    .filter(name -> !List.of(LOCK, NEXT_IDENTITY, "lost+found").contains(name))
+                    .filter(name -> !List.of(LOCK, NEXT_IDENTITY, LIBRARY, Volumes.LOST_AND_FOUND)
+                            .contains(name))
                     .filter(name -> !name.endsWith(".log") && !name.endsWith(".pid"))
                     .sorted()
                     .toList();
@@ -259,7 +271,7 @@ final class DataFolder implements AutoCloseable {
 
     /** Stores that this node is a member of the cluster with that id, with these peers from that log index on. */
     synchronized void joined(String cluster, List<String> peers, long index) throws IOException {
-        Files.createDirectories(path.resolve(RAFT)); // must be first: a member without this folder has lost its log
+        FileTrees.createPrivate(path.resolve(RAFT)); // must be first: a member without this folder has lost its log
         identity.setProperty(CLUSTER_ID, cluster);
         LogMark.create(path);
         identity.setProperty(MARKED, "true");

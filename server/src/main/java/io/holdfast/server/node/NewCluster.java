@@ -64,9 +64,11 @@ public final class NewCluster {
      */
     @SuppressWarnings("try") // the channel only holds the lock
     public BackupFile.Summary restore(Path backup) throws IOException, NodeStartException {
-        Files.createDirectories(data);
+        FileTrees.createPrivate(data);
         try (FileChannel lock = DataFolder.lock(data)) {
             requireEmpty();
+            DataFolder.loadLibrary(data);
+            FileTrees.createPrivate(building);
             BackupFile.Summary summary;
             try (Store store = RocksStore.open(building.resolve("store"))) {
                 summary = BackupFile.read(backup, store::write);
@@ -110,7 +112,7 @@ public final class NewCluster {
         }
         try (FileChannel lock = DataFolder.lock(data)) {
             FileTrees.delete(building);
-            Path archive = Files.createDirectories(data.resolve(ARCHIVE + Seed.index(staged)));
+            Path archive = FileTrees.createPrivate(data.resolve(ARCHIVE + Seed.index(staged)));
             for (String name : DataFolder.content(data)) {
                 if (!name.equals(STAGED) && !name.startsWith(ARCHIVE) && !Files.exists(archive.resolve(name))) {
                     Files.move(data.resolve(name), archive.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -129,6 +131,7 @@ public final class NewCluster {
         }
         try (DataFolder folder = DataFolder.open(config)) {
             FileTrees.delete(building);
+            FileTrees.createPrivate(building);
             RaftGroupId group = ClusterIds.group(config.cluster(), folder.cluster());
             try (Store store = LogReplay.open(group, data, Long.MAX_VALUE, building.resolve("store"))) {
                 if (folder.peers().isEmpty()
@@ -147,7 +150,7 @@ public final class NewCluster {
         if (revision <= EntryApplier.meta(new SnapshotView(store)).getRevision()) {
             throw clockIsBehind("the state was restored at a later time");
         }
-        Path seed = Files.createDirectories(building.resolve(Seed.FOLDER));
+        Path seed = FileTrees.createPrivate(building.resolve(Seed.FOLDER));
         Seed.write(store, RestoredState.prepare(store, revision), seed);
         Files.move(seed, staged, StandardCopyOption.ATOMIC_MOVE);
         FileTrees.syncEntry(data);

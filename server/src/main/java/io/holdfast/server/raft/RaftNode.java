@@ -102,6 +102,7 @@ public final class RaftNode implements AutoCloseable {
             ApplyMetrics metrics)
             throws IOException {
         GroupFolder group = GroupFolder.of(cluster, folder);
+        FileTrees.createPrivate(group.storage());
         ReplicatedState state = new ReplicatedState(
                 folder.resolve("store"),
                 fatalErrors,

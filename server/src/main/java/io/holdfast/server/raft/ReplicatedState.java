@@ -174,6 +174,7 @@ final class ReplicatedState extends BaseStateMachine {
         try {
             unload();
             FileTrees.delete(liveFolder);
+            FileTrees.createPrivate(liveFolder);
             FileListSnapshotInfo snapshot = snapshots.getLatestSnapshot();
             Path folder = snapshots.latestFolder();
             if (snapshot != null && folder != null) {
