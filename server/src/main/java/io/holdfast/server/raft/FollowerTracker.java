@@ -14,12 +14,13 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerTracker {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerTracker.class);
-    private static final long LOST_MILLIS = 10_000;
+    /** Time without a response after which no log is kept for a follower. */
+    static final long LOST_MILLIS = 10_000;
     /**
      * Maximum distance to the end of the log at which a follower has caught up. It is half of the entries that a
      * snapshot leaves in the log, so the next snapshot does not purge entries that the follower needs.
      */
-    private static final long NEAR = RaftSettings.ENTRIES_KEPT / 2;
+    private static final long NEAR = KeptLog.ENTRIES / 2;
     /**
      * Time after which a follower that does not respond is logged. Ratis reports a new follower at once, which needs no
      * message.

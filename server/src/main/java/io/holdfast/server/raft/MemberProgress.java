@@ -59,6 +59,17 @@ public final class MemberProgress {
         return followers;
     }
 
+    /** Returns the last committed entry that all responding followers have. */
+    long confirmedByResponding() {
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        return committed
+                - followers().stream()
+                        .filter(follower -> follower.getLastContactMillis() <= FollowerTracker.LOST_MILLIS)
+                        .mapToLong(MemberStatus::getLagEntries)
+                        .max()
+                        .orElse(0);
+    }
+
     private long[] confirmedIndexes() {
         return Objects.requireNonNullElse(division.getInfo().getFollowerMatchIndices(), new long[0]);
     }

@@ -20,19 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -44,10 +38,6 @@ import org.slf4j.LoggerFactory;
 /** Member of the Raft group. Starts Ratis on this node, takes snapshots, and reports the state of the group. */
 public final class RaftNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-    private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
-
-    /** Runs a task when the purge has probably ended. Ratis purges after its reply, and does not report the end. */
-    private static final Executor AFTER_PURGE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final RaftServer server;
     private final ReplicatedState state;
@@ -62,8 +52,7 @@ public final class RaftNode implements AutoCloseable {
     private final ClientId clientId = ClientId.randomId();
 
     private final AtomicLong calls = new AtomicLong();
-    /** Thread that writes snapshots, and waits for the disk. */
-    private final ExecutorService preparing;
+    private final SnapshotWriter snapshots;
 
     private RaftNode(RaftServer server, GroupFolder group, ReplicatedState state, NodeHooks hooks, LogMark mark)
             throws IOException {
@@ -75,11 +64,7 @@ public final class RaftNode implements AutoCloseable {
         this.votes = hooks.guard();
         this.reports = hooks.reports();
         this.mark = mark;
-        this.preparing = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "snapshots-" + server.getId());
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.snapshots = new SnapshotWriter(division, group, state, progress);
     }
 
     /**
@@ -135,50 +120,12 @@ public final class RaftNode implements AutoCloseable {
      * and continues.
      */
     public CompletableFuture<Long> takeSnapshot() {
-        return write(false).thenComposeAsync(index -> announceSnapshot(), preparing);
+        return snapshots.take();
     }
 
     /** Takes a snapshot from which this node can restart. Ratis does not receive it, so the log stays. */
     public CompletableFuture<Long> takeLocalSnapshot() {
-        return write(true);
-    }
-
-    private CompletableFuture<Long> write(boolean isLocal) {
-        return CompletableFuture.supplyAsync(() -> state.writeSnapshot(isLocal), preparing)
-                .thenCompose(index -> {
-                    if (index < 0) {
-                        String why = state.snapshotFailure();
-                        return CompletableFuture.failedFuture(new IOException(
-                                why.isEmpty() ? "this node has no state for a snapshot yet; try again later" : why));
-                    }
-                    return CompletableFuture.completedFuture(index);
-                });
-    }
-
-    /** Reports the written snapshot to Ratis, which purges the log before it. Then deletes older snapshots. */
-    private CompletableFuture<Long> announceSnapshot() {
-        try {
-            RaftMetadata.copyMembers(group);
-        } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-        RetainedSegments retained = RetainedSegments.in(group.log());
-        // Ratis does not cancel the timer of a completed request, so the timer of an earlier request can fail this one.
-        return requestSnapshot()
-                .exceptionallyCompose(failure -> requestSnapshot())
-                .whenComplete((reply, failure) -> AFTER_PURGE.execute(retained::close))
-                .thenApplyAsync(
-                        reply -> {
-                            RatisLog.requireSuccess(reply);
-                            state.deleteOldSnapshots();
-                            return reply.getLogIndex();
-                        },
-                        preparing);
-    }
-
-    private CompletableFuture<RaftClientReply> requestSnapshot() {
-        return server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                clientId, server.getId(), group.id(), calls.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1));
+        return snapshots.takeLocal();
     }
 
     /** Returns for how many nanoseconds the last snapshot prevented this node from applying entries. */
@@ -400,7 +347,7 @@ public final class RaftNode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        preparing.shutdown();
+        snapshots.close();
         mark.close();
         server.getServerRpc().close(); // Ratis closes it last, and logs an error for each request until then
         server.close();

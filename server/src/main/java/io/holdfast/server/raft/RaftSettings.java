@@ -15,9 +15,6 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Settings of Ratis. A comment gives the reason for each value that differs from the default. */
 final class RaftSettings {
-    /** Number of entries that a snapshot leaves in the log, for members that were away for a moment. */
-    static final int ENTRIES_KEPT = 1_000;
-
     private static final int MEBI = 1 << 20;
 
     private RaftSettings() {}
@@ -75,9 +72,8 @@ final class RaftSettings {
         // SnapshotSchedule requests snapshots. It uses more information than the number of entries.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
-        // A member that is down must not make the logs of the others fill their disks.
-        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, ENTRIES_KEPT);
+        // KeptLog decides what is purged. Ratis can only keep a number of entries, whatever their size.
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, 0);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         // A follower holds its lock while it writes a chunk.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(MEBI));

@@ -357,12 +357,18 @@ final class ReplicatedState extends BaseStateMachine {
         return at.getIndex();
     }
 
-    /**
-     * Reports the last written snapshot to Ratis. Entries wait meanwhile, so this method writes a snapshot only if
-     * there is none.
-     */
+    /** Announces a snapshot, but returns no index, so that Ratis purges nothing. {@link SnapshotWriter} does that. */
     @Override
     public long takeSnapshot() {
+        announceSnapshot();
+        return NO_SNAPSHOT;
+    }
+
+    /**
+     * Makes the last written snapshot the latest one, and returns its index. Entries wait meanwhile, so this method
+     * writes a snapshot only if there is none.
+     */
+    long announceSnapshot() {
         long began = System.nanoTime();
         if (!snapshots.announce()) {
             writeSnapshot(false);

@@ -175,7 +175,7 @@ class FailedSnapshotTest {
         store.failure = new StoreException("No space left on device", new IOException());
 
         assertThat(state.writeSnapshot(false)).isEqualTo(-1);
-        assertThat(state.takeSnapshot()).isEqualTo(-1);
+        assertThat(state.announceSnapshot()).isEqualTo(-1);
 
         assertThat(fatalErrors).isEmpty();
         assertThat(kept()).isEmpty();
@@ -184,7 +184,7 @@ class FailedSnapshotTest {
 
         apply(2);
         store.failure = null;
-        assertThat(state.takeSnapshot()).isEqualTo(2);
+        assertThat(state.announceSnapshot()).isEqualTo(2);
         assertThat(kept()).containsExactly("snapshot_1_2");
         assertThat(state.snapshotFailure()).isEmpty();
     }
@@ -195,11 +195,11 @@ class FailedSnapshotTest {
         assertThat(state.sinceSnapshot().bytes()).isZero();
         apply(2);
 
-        assertThat(state.takeSnapshot()).isEqualTo(1);
+        assertThat(state.announceSnapshot()).isEqualTo(1);
         assertThat(kept()).containsExactly("snapshot_1_1");
         assertThat(state.sinceSnapshot().bytes()).isPositive();
 
-        assertThat(state.takeSnapshot()).isEqualTo(2);
+        assertThat(state.announceSnapshot()).isEqualTo(2);
         assertThat(kept()).containsExactly("snapshot_1_1", "snapshot_1_2");
     }
 

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.raft;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+
+/** Takes the snapshots of a node on a thread of its own, and deletes the log and the snapshots that they replace. */
+final class SnapshotWriter implements AutoCloseable {
+    private static final long TIMEOUT_MILLIS = 60_000;
+
+    /** Runs a task when the purge has probably ended. A log that closes meanwhile does not report the end. */
+    private static final Executor AFTER_PURGE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
+    private final RaftServer.Division division;
+    private final GroupFolder group;
+    private final ReplicatedState state;
+    private final MemberProgress progress;
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong calls = new AtomicLong();
+    private final ExecutorService writing;
+
+    SnapshotWriter(RaftServer.Division division, GroupFolder group, ReplicatedState state, MemberProgress progress) {
+        this.division = division;
+        this.group = group;
+        this.state = state;
+        this.progress = progress;
+        this.writing = Executors.newSingleThreadExecutor(task -> {
+            Thread thread = new Thread(task, "snapshots-" + division.getId());
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    /** Takes a snapshot, and purges the log before it. The future returns its index. */
+    CompletableFuture<Long> take() {
+        return write(false)
+                .thenComposeAsync(index -> announce(), writing)
+                .thenApplyAsync(
+                        reply -> {
+                            RatisLog.requireSuccess(reply);
+                            long index = purge();
+                            state.deleteOldSnapshots();
+                            return index;
+                        },
+                        writing);
+    }
+
+    /** Takes a snapshot that only serves a restart. The future returns its index. */
+    CompletableFuture<Long> takeLocal() {
+        return write(true);
+    }
+
+    private CompletableFuture<Long> write(boolean isLocal) {
+        return CompletableFuture.supplyAsync(() -> state.writeSnapshot(isLocal), writing)
+                .thenCompose(index -> {
+                    if (index < 0) {
+                        String why = state.snapshotFailure();
+                        return CompletableFuture.failedFuture(new IOException(
+                                why.isEmpty() ? "this node has no state for a snapshot yet; try again later" : why));
+                    }
+                    return CompletableFuture.completedFuture(index);
+                });
+    }
+
+    /** Reports the written snapshot to Ratis. */
+    private CompletableFuture<RaftClientReply> announce() {
+        try {
+            RaftMetadata.copyMembers(group);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        // Ratis does not cancel the timer of a completed request, so the timer of an earlier request can fail this one.
+        return request().exceptionallyCompose(failure -> request());
+    }
+
+    private CompletableFuture<RaftClientReply> request() {
+        return division.getRaftServer()
+                .snapshotManagementAsync(SnapshotManagementRequest.newCreate(
+                        clientId, division.getId(), group.id(), calls.incrementAndGet(), TIMEOUT_MILLIS, 1));
+    }
+
+    /** Begins to purge the log before the latest snapshot, and returns the index of that snapshot. */
+    private long purge() {
+        FileListSnapshotInfo latest = state.getLatestSnapshot();
+        long snapshot = latest == null ? -1 : latest.getIndex();
+        RaftLog log = division.getRaftLog();
+        long index =
+                KeptLog.in(group.log()).purgeIndex(snapshot, log.getNextIndex() - 1, progress.confirmedByResponding());
+        RetainedSegments retained = RetainedSegments.in(group.log());
+        try {
+            CompletableFuture<Long> unused = log.purge(index);
+        } finally {
+            AFTER_PURGE.execute(retained::close);
+        }
+        return snapshot;
+    }
+
+    @Override
+    public void close() {
+        writing.shutdown();
+    }
+}
