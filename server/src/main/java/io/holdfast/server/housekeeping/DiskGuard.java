@@ -45,6 +45,11 @@ public final class DiskGuard {
         }
     }
 
+    /** Returns the bytes that may be written before this node stops. */
+    long roomBytes() {
+        return Math.max(0, freeBytes() - config.critical());
+    }
+
     void check() {
         long free = freeBytes();
         if (free < config.critical()) {

@@ -42,7 +42,7 @@ public final class Housekeeper implements AutoCloseable {
         this.raft = raft;
         this.gateway = gateway;
         this.leaderDuties = new LeaderDuties(gateway);
-        this.snapshots = new SnapshotSchedule(config.snapshots(), new RaftState(raft), System::nanoTime);
+        this.snapshots = new SnapshotSchedule(config.snapshots(), new RaftState(raft, disk), System::nanoTime);
         this.disk = disk;
         this.memberDisks = memberDisks;
         this.noteMembership = noteMembership;

@@ -5,7 +5,7 @@ import io.holdfast.server.raft.RaftNode;
 import java.util.concurrent.CompletableFuture;
 
 /** Provides the state and the log of this node to the snapshot schedule. */
-record RaftState(RaftNode raft) implements SnapshotSchedule.Subject {
+record RaftState(RaftNode raft, DiskGuard disk) implements SnapshotSchedule.Subject {
     @Override
     public long bytesSinceSnapshot() {
         return raft.sinceSnapshot().bytes();
@@ -39,5 +39,15 @@ record RaftState(RaftNode raft) implements SnapshotSchedule.Subject {
     @Override
     public CompletableFuture<Long> takeLocalSnapshot() {
         return raft.takeLocalSnapshot();
+    }
+
+    @Override
+    public boolean isDiskLow() {
+        return disk.isLow();
+    }
+
+    @Override
+    public CompletableFuture<Long> reclaimSpace() {
+        return raft.reclaimSpace(disk::roomBytes);
     }
 }

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * up. So snapshots are postponed meanwhile, unless the log becomes too large.
  *
  * <p>Between these snapshots, a busy node writes local ones. They only shorten its restart, and purge no log.
+ *
+ * <p>A low disk stops the writes that would cause snapshots and compactions. So the node then frees the space of
+ * deleted data periodically.
  */
 final class SnapshotSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
@@ -29,6 +32,12 @@ final class SnapshotSchedule {
     /** Minimum time from a snapshot until a local one. Each syncs several files. */
     private static final long LOCAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Time between two attempts to free space. */
+    private static final long RECLAIM_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Time after a low disk during which these attempts continue. The rows of a deleted object go gradually. */
+    private static final long AFTER_LOW_NANOS = TimeUnit.SECONDS.toNanos(60);
+
     private final NodeConfig.Snapshots config;
     private final Subject subject;
     private final AtomicBoolean running = new AtomicBoolean();
@@ -36,6 +45,8 @@ final class SnapshotSchedule {
     private volatile boolean failed;
     private long lastAt;
     private long attemptAt;
+    private long lowAt;
+    private long reclaimAt;
 
     /**
      * False until the first ordinary snapshot. A restart from a local one resets the counts, and must not postpone the
@@ -60,6 +71,11 @@ final class SnapshotSchedule {
         long applyNanosSinceSnapshot();
 
         CompletableFuture<Long> takeLocalSnapshot();
+
+        boolean isDiskLow();
+
+        /** Frees the space of deleted data, and takes a snapshot that replaces all others. */
+        CompletableFuture<Long> reclaimSpace();
     }
 
     /** @param nanos the monotonic clock */
@@ -69,17 +85,26 @@ final class SnapshotSchedule {
         this.nanos = nanos;
         this.lastAt = nanos.getAsLong();
         this.attemptAt = lastAt;
+        this.reclaimAt = lastAt;
+        this.lowAt = lastAt - AFTER_LOW_NANOS;
     }
 
     void tick() {
         long now = nanos.getAsLong();
+        if (subject.isDiskLow()) {
+            lowAt = now;
+        }
         if (running.get() || (failed && now - attemptAt < RETRY_NANOS)) {
             return;
         }
         boolean byWork = now - attemptAt >= LOCAL_NANOS
                 && subject.applyNanosSinceSnapshot() >= config.applyTime().toNanos();
         boolean postponed = subject.isLogNeeded() && subject.logBytes() < POSTPONED_LOG_BYTES;
-        if ((isDue(now) || (byWork && !hasPurged)) && !postponed) {
+        if (now - lowAt < AFTER_LOW_NANOS && now - reclaimAt >= RECLAIM_NANOS && !subject.isLogNeeded()) {
+            reclaimAt = now;
+            lastAt = now;
+            begin(subject::reclaimSpace, now);
+        } else if ((isDue(now) || (byWork && !hasPurged)) && !postponed) {
             lastAt = now;
             begin(() -> subject.takeSnapshot().thenRun(() -> hasPurged = true), now);
         } else if (byWork) {

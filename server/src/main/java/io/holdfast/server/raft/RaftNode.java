@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
@@ -126,6 +127,15 @@ public final class RaftNode implements AutoCloseable {
     /** Takes a snapshot from which this node can restart. Ratis does not receive it, so the log stays. */
     public CompletableFuture<Long> takeLocalSnapshot() {
         return snapshots.takeLocal();
+    }
+
+    /**
+     * Frees the space of deleted data, and takes a snapshot. The future returns its index.
+     *
+     * @param room returns the bytes that may be written meanwhile
+     */
+    public CompletableFuture<Long> reclaimSpace(LongSupplier room) {
+        return snapshots.reclaim(room);
     }
 
     /** Returns for how many nanoseconds the last snapshot prevented this node from applying entries. */

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -32,7 +33,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
@@ -379,12 +379,18 @@ final class ReplicatedState extends BaseStateMachine {
         return latest == null ? NO_SNAPSHOT : latest.getIndex();
     }
 
-    /** Deletes snapshots that are not needed any more. */
-    void deleteOldSnapshots() {
+    /** Drops removed rows from the files of the store. Ends early if a thread waits to close the store. */
+    void compact(LongSupplier room) {
+        storeLock.readLock().lock();
         try {
-            snapshots.deleteOld();
-        } catch (IOException e) {
-            LOG.warn("old snapshots not deleted; will retry after the next snapshot", e);
+            Live now = live;
+            if (now != null && !broken) {
+                now.store().compact(() -> storeLock.hasQueuedThreads() ? 0 : room.getAsLong());
+            }
+        } catch (StoreException e) { // if the store is damaged, the next entry fails, and that stops the node
+            LOG.warn("store not compacted; will retry", e);
+        } finally {
+            storeLock.readLock().unlock();
         }
     }
 
@@ -399,7 +405,7 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     @Override
-    public StateMachineStorage getStateMachineStorage() {
+    public SnapshotFolder getStateMachineStorage() {
         return snapshots;
     }
 

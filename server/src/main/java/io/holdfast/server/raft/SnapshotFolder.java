@@ -176,6 +176,16 @@ final class SnapshotFolder implements StateMachineStorage {
         }
     }
 
+    /** Deletes all snapshots before the latest one. */
+    void deleteEarlier() throws IOException {
+        FileListSnapshotInfo kept = latest;
+        for (Path old : snapshots()) {
+            if (kept != null && at(old).getIndex() < kept.getIndex()) {
+                FileTrees.delete(old);
+            }
+        }
+    }
+
     /** Returns the last entry in the latest snapshot in Ratis' folder for the state machine. */
     static TermIndex latestIn(Path folder) throws IOException {
         List<Path> snapshots = Files.isDirectory(folder) ? snapshots(folder) : List.of();

@@ -8,15 +8,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes the snapshots of a node on a thread of its own, and deletes the log and the snapshots that they replace. */
 final class SnapshotWriter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
     private static final long TIMEOUT_MILLIS = 60_000;
 
     /** Runs a task when the purge has probably ended. A log that closes meanwhile does not report the end. */
@@ -44,13 +48,26 @@ final class SnapshotWriter implements AutoCloseable {
 
     /** Takes a snapshot, and purges the log before it. The future returns its index. */
     CompletableFuture<Long> take() {
+        return take(false);
+    }
+
+    /**
+     * Frees the space of removed rows: compacts the store, and replaces all snapshots, which still have the old files.
+     *
+     * @param room returns the bytes that may be written meanwhile
+     */
+    CompletableFuture<Long> reclaim(LongSupplier room) {
+        return CompletableFuture.runAsync(() -> state.compact(room), writing).thenCompose(compacted -> take(true));
+    }
+
+    private CompletableFuture<Long> take(boolean replacesAll) {
         return write(false)
                 .thenComposeAsync(index -> announce(), writing)
                 .thenApplyAsync(
                         reply -> {
                             RatisLog.requireSuccess(reply);
                             long index = purge();
-                            state.deleteOldSnapshots();
+                            deleteOld(replacesAll);
                             return index;
                         },
                         writing);
@@ -104,6 +121,18 @@ final class SnapshotWriter implements AutoCloseable {
             AFTER_PURGE.execute(retained::close);
         }
         return snapshot;
+    }
+
+    private void deleteOld(boolean all) {
+        try {
+            if (all) {
+                state.getStateMachineStorage().deleteEarlier();
+            } else {
+                state.getStateMachineStorage().deleteOld();
+            }
+        } catch (IOException e) {
+            LOG.warn("old snapshots not deleted; will retry after the next snapshot", e);
+        }
     }
 
     @Override

@@ -25,6 +25,8 @@ class SnapshotScheduleTest {
         int taken;
         int takenLocally;
         long applyNanos;
+        boolean diskLow;
+        int reclaimed;
         CompletableFuture<Long> snapshot = new CompletableFuture<>();
 
         @Override
@@ -50,6 +52,17 @@ class SnapshotScheduleTest {
         @Override
         public CompletableFuture<Long> takeLocalSnapshot() {
             takenLocally++;
+            return snapshot;
+        }
+
+        @Override
+        public boolean isDiskLow() {
+            return diskLow;
+        }
+
+        @Override
+        public CompletableFuture<Long> reclaimSpace() {
+            reclaimed++;
             return snapshot;
         }
 
@@ -178,5 +191,37 @@ class SnapshotScheduleTest {
 
         assertThat(node.taken).isEqualTo(2);
         assertThat(node.takenLocally).isZero();
+    }
+
+    private void tickForSeconds(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            now += TimeUnit.SECONDS.toNanos(1);
+            schedule.tick();
+        }
+    }
+
+    @Test
+    void space_isReclaimedEveryTenSeconds_whileTheDiskIsLow_andForAMinuteAfterwards() {
+        node.snapshot.complete(5L);
+        tickForSeconds(30);
+        assertThat(node.reclaimed).isZero();
+
+        node.diskLow = true;
+        tickForSeconds(30);
+        assertThat(node.reclaimed).isEqualTo(3);
+
+        node.diskLow = false;
+        tickForSeconds(600);
+        assertThat(node.reclaimed).isEqualTo(9);
+    }
+
+    @Test
+    void space_isNotReclaimed_whileAFollowerNeedsASnapshotOrTheLog() {
+        node.diskLow = true;
+        node.logNeeded = true;
+
+        tickForSeconds(30);
+
+        assertThat(node.reclaimed).isZero();
     }
 }

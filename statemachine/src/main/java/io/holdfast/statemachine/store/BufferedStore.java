@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +131,12 @@ public final class BufferedStore implements Store {
     @Override
     public byte @Nullable [] read(Path checkpoint, byte[] key) {
         return store.read(checkpoint, key);
+    }
+
+    @Override
+    public void compact(LongSupplier room) {
+        flush();
+        store.compact(room);
     }
 
     @Override

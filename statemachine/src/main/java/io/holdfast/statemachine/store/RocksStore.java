@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -78,8 +79,12 @@ public final class RocksStore implements Store {
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions readOptions = new ReadOptions();
     private final RocksDB db;
+    private final Path files;
+    /** True if rows may have been removed since the last complete compaction. */
+    private volatile boolean hasGarbage = true;
 
     private RocksStore(Path folder) throws RocksDBException {
+        files = folder;
         options = new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
@@ -164,15 +169,20 @@ public final class RocksStore implements Store {
     @Override
     public void write(List<Change> changes) {
         try (WriteBatch batch = new WriteBatch()) {
+            boolean removes = false;
             for (Change change : changes) {
                 byte[] value = change.value();
                 if (value == null) {
                     batch.delete(change.key());
+                    removes = true;
                 } else {
                     batch.put(change.key(), value);
                 }
             }
             db.write(writeOptions, batch);
+            if (removes) {
+                hasGarbage = true;
+            }
         } catch (RocksDBException e) {
             throw new StoreException("cannot write to the store: " + e.getMessage(), e);
         }
@@ -199,6 +209,24 @@ public final class RocksStore implements Store {
             return written.get(key);
         } catch (RocksDBException e) {
             throw new StoreException("cannot read the checkpoint in " + checkpoint + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void compact(LongSupplier room) {
+        if (!hasGarbage) {
+            return;
+        }
+        hasGarbage = false; // must be first: a write may remove more rows meanwhile
+        boolean isComplete = false;
+        try {
+            isComplete = new Compaction(db, files, room).run();
+        } catch (RocksDBException e) {
+            throw new StoreException("cannot compact the store: " + e.getMessage(), e);
+        } finally {
+            if (!isComplete) {
+                hasGarbage = true;
+            }
         }
     }
 

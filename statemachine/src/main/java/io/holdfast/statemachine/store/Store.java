@@ -3,6 +3,7 @@ package io.holdfast.statemachine.store;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,14 @@ public interface Store extends StoreReader {
 
     /** Returns a row of a checkpoint that this store has written; null if there is none. Any thread may call this. */
     byte @Nullable [] read(Path checkpoint, byte[] key);
+
+    /**
+     * Drops removed rows from the files, as far as the room allows. Changes no row. One thread at a time may call this,
+     * while another one writes.
+     *
+     * @param room returns the bytes that may still be written to the disk
+     */
+    default void compact(LongSupplier room) {}
 
     /** Returns the sizes and stalls of this store, for metrics. Any thread may call this. */
     default StoreStatistics statistics() {

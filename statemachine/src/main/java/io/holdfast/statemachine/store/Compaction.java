@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Drops removed rows from the files of a store on a disk that is nearly full. Checkpoints keep the files that it
+ * replaces, so each step needs new space, and runs only if that space is free.
+ *
+ * @param room returns the bytes that may be written; 0 ends the compaction after the current step
+ */
+record Compaction(RocksDB db, Path folder, LongSupplier room) {
+    /** Estimate of the most that one range writes: the newest tables, and those below them. */
+    private static final long RANGE_BYTES = 256L << 20;
+
+    /** Share of removed values in the blob files from which the other values are moved to new files. */
+    private static final double BLOB_GARBAGE = 0.1;
+
+    /** Returns whether the compaction is complete. Otherwise a later one continues it. */
+    boolean run() throws RocksDBException {
+        double usual = db.getOptions().blobGarbageCollectionAgeCutoff();
+        try {
+            moveOldestBlobs(0); // a small table can refer to any amount of values
+            return compactRanges() && compactBlobs();
+        } finally {
+            moveOldestBlobs(usual);
+        }
+    }
+
+    /** Sets the share of the blob files whose values a compaction moves. */
+    private void moveOldestBlobs(double share) throws RocksDBException {
+        db.setOptions(MutableColumnFamilyOptions.builder()
+                .setBlobGarbageCollectionAgeCutoff(share)
+                .build());
+    }
+
+    /** Compacts the range of each table. RocksDB skips ranges without changes, and drops blob files without values. */
+    private boolean compactRanges() throws RocksDBException {
+        List<byte @Nullable []> ends = new ArrayList<>();
+        db.getLiveFilesMetaData().stream()
+                .map(LiveFileMetaData::largestKey)
+                .sorted(Arrays::compareUnsigned)
+                .forEach(ends::add);
+        ends.add(null);
+        byte[] from = null;
+        for (byte[] to : ends) {
+            if (room.getAsLong() <= Math.min(RANGE_BYTES, tableBytes())) {
+                return false;
+            }
+            try (CompactRangeOptions usual = new CompactRangeOptions()) {
+                db.compactRange(db.getDefaultColumnFamily(), from, to, usual);
+            }
+            from = to;
+        }
+        return true;
+    }
+
+    /** Moves the values of as many old blob files as half of the room holds. This rewrites all tables. */
+    private boolean compactBlobs() throws RocksDBException {
+        if (!hasBlobGarbage()) {
+            return true;
+        }
+        File[] blobs = Objects.requireNonNullElse(
+                folder.toFile().listFiles((parent, name) -> name.endsWith(".blob")), new File[0]);
+        Arrays.sort(
+                blobs,
+                Comparator.comparing((File blob) -> blob.getName().length()).thenComparing(File::getName));
+        long left = room.getAsLong() / 2 - tableBytes();
+        int fitting = 0;
+        while (fitting < blobs.length && blobs[fitting].length() <= left) {
+            left -= blobs[fitting++].length();
+        }
+        if (fitting > 0) {
+            moveOldestBlobs(Math.min(1, (fitting + 0.5) / blobs.length)); // RocksDB rounds down
+            try (CompactRangeOptions all = new CompactRangeOptions()) {
+                all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+                db.compactRange(db.getDefaultColumnFamily(), null, null, all);
+            }
+        }
+        return !hasBlobGarbage();
+    }
+
+    private boolean hasBlobGarbage() throws RocksDBException {
+        return db.getLongProperty("rocksdb.live-blob-file-garbage-size")
+                > BLOB_GARBAGE * db.getLongProperty("rocksdb.live-blob-file-size");
+    }
+
+    private long tableBytes() throws RocksDBException {
+        return db.getLongProperty("rocksdb.live-sst-files-size");
+    }
+}
