@@ -18,6 +18,7 @@ import io.holdfast.statemachine.lock.LockWaitGraph;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.StoreReader;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,6 +122,11 @@ public final class StateCursor implements AutoCloseable {
     public synchronized @Nullable String nameForRights(long object) {
         ObjectRow row = closed ? null : ObjectRegistry.find(context().view(), new ObjectId(object));
         return row == null ? null : ObjectRights.nameOf(row);
+    }
+
+    /** Returns whether an object has this name; false if the cursor is closed. */
+    public synchronized boolean hasName(String name) {
+        return !closed && context().view().get(Tables.NAMES, Tables.NAMES.key(name)) != null;
     }
 
     /**

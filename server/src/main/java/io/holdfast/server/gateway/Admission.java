@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +26,30 @@ final class Admission {
     private final VersionGate versions;
     private final Supplier<Optional<String>> lowDisk;
     private final Consumer<String> refusedBounds;
+    private final Predicate<String> exists;
 
-    /**
-     * @param maxValueBytes the limit of a value
-     * @param lowDisk returns the name of a node whose disk is low; empty if there is none
-     * @param refusedBounds receives the name of the limit, for each refusal that has one
-     */
+    /** Creates an admission that knows no objects. */
     Admission(
             int maxValueBytes,
             Supplier<Optional<String>> lowDisk,
             Consumer<String> refusedBounds,
             VersionGate versions) {
+        this(maxValueBytes, lowDisk, refusedBounds, versions, name -> false);
+    }
+
+    /**
+     * @param maxValueBytes the limit of a value
+     * @param lowDisk returns the name of a node whose disk is low; empty if there is none
+     * @param refusedBounds receives the name of the limit, for each refusal that has one
+     * @param exists tests whether an object has a name; it is called only while a disk is low
+     */
+    Admission(
+            int maxValueBytes,
+            Supplier<Optional<String>> lowDisk,
+            Consumer<String> refusedBounds,
+            VersionGate versions,
+            Predicate<String> exists) {
+        this.exists = exists;
         this.versions = versions;
         this.maxValueBytes = maxValueBytes;
         this.lowDisk = lowDisk;
@@ -98,7 +112,7 @@ final class Admission {
             return null;
         }
         CommandValues values = CommandValues.of(command);
-        if (low.isPresent() && values.grows()) {
+        if (low.isPresent() && values.grows() && !reopens(command)) {
             return refusal(
                     RefusalCode.RESOURCE_EXHAUSTED,
                     "disk.low",
@@ -107,6 +121,11 @@ final class Admission {
         }
         Refusal tooMany = tooMany(command, values);
         return tooMany != null ? tooMany : tooLarge(values);
+    }
+
+    /** Returns whether a command opens an existing object. After a delete in flight, it creates an empty one. */
+    private boolean reopens(Command command) {
+        return command.hasOpen() && exists.test(command.getOpen().getName());
     }
 
     private static @Nullable Refusal tooMany(Command command, CommandValues values) {

@@ -21,4 +21,9 @@ public interface ClusterDirectory {
 
     /** Returns the answer to a client that has connected to a node that does not lead. */
     NotLeader hint();
+
+    /** Returns whether an object has this name in the state that this node has applied. It may read from the disk. */
+    default boolean hasObject(String name) {
+        return false;
+    }
 }

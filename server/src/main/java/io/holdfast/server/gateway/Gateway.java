@@ -85,7 +85,11 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
                 new SessionHandshake(config, directory, batcher, sessionLimit, logins, leadership, streams, metrics);
         this.delivery = new ResultDelivery(leadership, streams, handshake, cursors, operators, batcher, flow, metrics);
         Admission admission = new Admission(
-                config.limits().valueBytes(), lowDisk, metrics.limits()::refused, new VersionGate(leadership::version));
+                config.limits().valueBytes(),
+                lowDisk,
+                metrics.limits()::refused,
+                new VersionGate(leadership::version),
+                directory::hasObject);
         Admission.loadDescriptors();
         RequestRouter router = new RequestRouter(admission, permissions, batcher, cursors, delivery);
         this.context = new StreamContext(

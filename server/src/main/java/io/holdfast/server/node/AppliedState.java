@@ -58,4 +58,14 @@ record AppliedState(Supplier<@Nullable RaftNode> raft) {
             return null; // the node installs a snapshot, so it does not lead any more
         }
     }
+
+    /** Returns whether an object has this name; false if that is not known. */
+    boolean hasName(String name) {
+        RaftNode now = raft.get();
+        try (StateCursor state = now == null ? null : now.openCursor()) {
+            return state != null && state.hasName(name);
+        } catch (IOException e) {
+            return false; // the node installs a snapshot, so it does not lead any more
+        }
+    }
 }

@@ -208,4 +208,9 @@ public final class NodeView implements NodeInfo {
         }
         return hint.build();
     }
+
+    @Override
+    public boolean hasObject(String name) {
+        return new AppliedState(raft).hasName(name);
+    }
 }

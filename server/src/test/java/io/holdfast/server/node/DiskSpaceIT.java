@@ -49,8 +49,12 @@ class DiskSpaceIT {
             cluster.start("n1");
             try (RawStream stream = RawStream.to(cluster.client(cluster.leader()))) {
                 stream.open();
+                assertThat(stream.call(Requests.openDict(1, "large")).getDone().hasOpened())
+                        .isTrue();
+                assertThat(stream.call(Requests.openDict(2, "new")).getRefused().getBound())
+                        .isEqualTo("disk.low");
                 Command delete = Command.newBuilder()
-                        .setSequence(1)
+                        .setSequence(3)
                         .setDelete(DeleteObject.newBuilder().setName("large"))
                         .build();
                 assertThat(stream.call(delete).hasDone()).isTrue();
