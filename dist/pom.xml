@@ -195,6 +195,8 @@
                     <entrypoint>
                       <arg>java</arg>
                       <arg>@/opt/holdfast/conf/jvm.options</arg>
+                      <!-- `holdfast lock` needs it to pass on real-time signals. -->
+                      <arg>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
                       <arg>-Dholdfast.config=/etc/holdfast/holdfast.yaml</arg>
                       <arg>-cp</arg>
                       <arg>/opt/holdfast/libs/*</arg>
