@@ -3,6 +3,9 @@ package io.holdfast.server.gateway;
 
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Reply;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Finds the operation of a command or of a query, and the object that it uses. The gateway needs them for each request,
@@ -94,5 +97,19 @@ final class Operations {
             case INSPECT, NAMES, QUESTION_NOT_SET -> function.apply(kind, 0, 0);
             case OPEN_CURSOR, CLOSE_CURSOR, EVENT, LATCH -> withoutValues;
         };
+    }
+
+    /** Returns the lock whose release a command forces; empty for other commands. */
+    static OptionalLong forcedLock(Command command) {
+        return command.getLock().hasForceRelease()
+                ? OptionalLong.of(command.getLock().getObject())
+                : OptionalLong.empty();
+    }
+
+    /** Returns whether the lock of a forced release was held; empty for the replies of other commands. */
+    static Optional<Boolean> wasForcedLockHeld(Reply reply) {
+        return reply.getLock().hasForced()
+                ? Optional.of(reply.getLock().getForced().getWasHeld())
+                : Optional.empty();
     }
 }

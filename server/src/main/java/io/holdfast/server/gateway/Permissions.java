@@ -13,6 +13,7 @@ import io.holdfast.statemachine.access.CommandCheck;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.access.Requirement;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,10 +59,11 @@ final class Permissions {
 
     /** Notes an admitted command for the audit log; returns null if the log does not record such a command. */
     RemovalAudit.@Nullable Removal beginRemoval(Login login, Command command) {
-        if (!(command.hasDelete() || command.getLock().hasForceRelease()) || !policy().isEnabled()) {
+        OptionalLong forced = Operations.forcedLock(command);
+        if (!(command.hasDelete() || forced.isPresent()) || !policy().isEnabled()) {
             return null;
         }
-        long lock = command.getLock().getObject();
+        long lock = forced.orElse(0);
         return command.hasDelete()
                 ? removals.begin(login, "Delete", command.getDelete().getName())
                 : removals.begin(login, "ForceRelease", "object " + lock + " " + name(lock));

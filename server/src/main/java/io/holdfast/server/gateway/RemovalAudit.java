@@ -52,11 +52,12 @@ final class RemovalAudit {
                 return;
             }
             Reply reply = outcome.getDone();
-            if (reply.getDecided() || reply.getLock().getForced().getWasHeld()) {
+            if (reply.getDecided()) {
                 record(AuditEvent.Outcome.ACCEPTED, detail);
-            } else if (reply.getLock().hasForced()) { // it may have opened a lock that was closed
-                record(AuditEvent.Outcome.ACCEPTED, detail + " (not held)");
             }
+            // The release of a free lock has an effect too, if that lock was closed.
+            Operations.wasForcedLockHeld(reply)
+                    .ifPresent(held -> record(AuditEvent.Outcome.ACCEPTED, held ? detail : detail + " (not held)"));
         }
 
         private void record(AuditEvent.Outcome outcome, String text) {
