@@ -123,4 +123,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- These tests mostly wait for timers. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <test.forks>3</test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

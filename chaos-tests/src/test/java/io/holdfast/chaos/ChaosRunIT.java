@@ -14,6 +14,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,6 +45,7 @@ class ChaosRunIT {
     }
 
     @Tag("nightly")
+    @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "{index}")
     @MethodSource("io.holdfast.chaos.gate.RedGate#all")
     void gate_detectsItsBug(RedGate gate) throws Exception {
