@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests data folders on machines with other accounts, fresh volumes and read-only roots. */
+@Tag("slow")
 class HardenedMachineTest {
     private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
 
