@@ -41,7 +41,7 @@ final class QueueDeliveries {
         if (consumer == null) {
             return limit();
         }
-        return consumer.getBytes() < Limits.DELIVERY_BYTES_PER_SESSION ? Math.max(0, limit() - consumer.getCount()) : 0;
+        return consumer.getBytes() < Limits.DELIVERY_BYTES_PER_SESSION ? limit() - consumer.getCount() : 0;
     }
 
     private int limit() {
