@@ -93,12 +93,10 @@ public final class PortTls {
                 .description("Time until the certificate of the port, or that of its CA, expires")
                 .tag("port", port)
                 .register(metrics);
-        if (config.crl().isPresent()) {
-            Gauge.builder("holdfast.tls.crl.expiry.seconds", this::secondsOfRevocations)
-                    .description("Time until the first revocation list of the port expires")
-                    .tag("port", port)
-                    .register(metrics);
-        }
+        Gauge.builder("holdfast.tls.crl.expiry.seconds", this::secondsOfRevocations)
+                .description("Time until the first revocation list of the port expires; infinite without one")
+                .tag("port", port)
+                .register(metrics);
         // The node starts anyway: its other ports may work, and corrected files need no restart.
         context.flaws().forEach(flaw -> LOG.warn("certificates in use have a flaw port={} cause={}", port, flaw));
     }
