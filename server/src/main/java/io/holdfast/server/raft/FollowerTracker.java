@@ -17,8 +17,8 @@ final class FollowerTracker {
     /** Time without a response after which no log is kept for a follower. */
     static final long LOST_MILLIS = 10_000;
     /**
-     * Maximum distance to the end of the log at which a follower has caught up. It is half of the entries that a
-     * snapshot leaves in the log, so the next snapshot does not purge entries that the follower needs.
+     * Maximum distance to the end of the log at which a follower has caught up. From then on, {@link KeptLog} keeps
+     * the entries that it needs.
      */
     private static final long NEAR = KeptLog.ENTRIES / 2;
     /**
@@ -34,10 +34,10 @@ final class FollowerTracker {
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
 
     /**
-     * Follower that was sent a snapshot, with the last entry that it is known to have, and the time since its last
-     * response.
+     * Follower that was sent a snapshot, with the index of that snapshot, the last entry that the follower is known to
+     * have, and the time since its last response.
      */
-    private record CatchUp(LongSupplier matchIndex, LongSupplier silentMillis) {}
+    private record CatchUp(long snapshot, LongSupplier matchIndex, LongSupplier silentMillis) {}
 
     /**
      * Follower that does not respond, with the times of the first and of the last report by Ratis, and whether this was
@@ -49,10 +49,10 @@ final class FollowerTracker {
         this.nanoTime = nanoTime;
     }
 
-    /** Notes that a snapshot is being sent to a follower. */
-    void sending(String peer, LongSupplier matchIndex, LongSupplier silentMillis) {
+    /** Notes that the snapshot with an index is being sent to a follower. */
+    void sending(String peer, long snapshot, LongSupplier matchIndex, LongSupplier silentMillis) {
         LOG.info("sending snapshot follower={}", peer);
-        catchingUp.put(peer, new CatchUp(matchIndex, silentMillis));
+        catchingUp.put(peer, new CatchUp(snapshot, matchIndex, silentMillis));
     }
 
     /**
@@ -85,7 +85,9 @@ final class FollowerTracker {
      */
     void tick(long last) {
         catchingUp.forEach((peer, node) -> {
-            if (last - node.matchIndex().getAsLong() <= NEAR) {
+            long match = node.matchIndex().getAsLong();
+            // After large entries, a follower can be near and still need the snapshot.
+            if (match >= node.snapshot() && last - match <= NEAR) {
                 catchingUp.remove(peer, node);
                 LOG.info("follower caught up follower={}", peer);
             } else if (node.silentMillis().getAsLong() > LOST_MILLIS) {

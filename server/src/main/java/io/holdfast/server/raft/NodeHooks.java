@@ -8,6 +8,7 @@ import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.TransportHooks;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -91,11 +92,14 @@ record NodeHooks(
     }
 
     @Override
-    public void sendingSnapshot(FollowerInfo follower) {
+    public void sendingSnapshot(FollowerInfo follower, long index, BooleanSupplier isChecking) {
         followers.sending(
                 follower.getId().toString(),
+                index,
                 follower::getMatchIndex,
-                () -> follower.getLastRpcResponseTime().elapsedTimeMs());
+                () -> isChecking.getAsBoolean()
+                        ? 0
+                        : follower.getLastRpcResponseTime().elapsedTimeMs());
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.transport;
 
+import com.google.common.primitives.Ints;
 import io.holdfast.server.config.Endpoint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ final class Replicator extends LogAppenderBase {
     /** Timeout for a chunk of a snapshot. With the last one, the follower also waits for the readers of its store. */
     private static final int SNAPSHOT_MILLIS = 30_000;
 
+    /** Lowest speed at which a follower reads and syncs a received snapshot, before it answers the last chunk. */
+    private static final int CHECKED_BYTES_PER_MILLI = 10_000;
+
     private static final int MAX_PAUSE_MILLIS = 50;
 
     /** Pause after a failed snapshot. The follower deletes the remains meanwhile. */
@@ -69,6 +73,7 @@ final class Replicator extends LogAppenderBase {
     private volatile @Nullable Thread waiting;
 
     private boolean installing;
+    private volatile boolean awaitsLastChunk;
     private long heartbeatAt = System.nanoTime();
 
     Replicator(
@@ -229,13 +234,12 @@ final class Replicator extends LogAppenderBase {
 
     private boolean send(SnapshotInfo snapshot) throws IOException {
         installing = true;
-        hooks.sendingSnapshot(getFollower());
+        hooks.sendingSnapshot(getFollower(), snapshot.getIndex(), () -> awaitsLastChunk);
+        long bytes = 0;
         for (InstallSnapshotRequestProto chunk :
                 newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
-            long began = System.nanoTime();
-            InstallSnapshotReplyProto reply =
-                    InstallSnapshotReplyProto.parseFrom(link.call(FrameType.SNAPSHOT, chunk, SNAPSHOT_MILLIS));
-            replied(reply.getTerm(), began);
+            bytes += chunk.getSerializedSize();
+            InstallSnapshotReplyProto reply = sendChunk(chunk, bytes);
             if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
                 break; // the follower has committed all entries of the snapshot
             }
@@ -246,6 +250,22 @@ final class Replicator extends LogAppenderBase {
         }
         installing = false;
         return true;
+    }
+
+    /** Sends a chunk. The time for the last one grows with the bytes of all chunks. */
+    private InstallSnapshotReplyProto sendChunk(InstallSnapshotRequestProto chunk, long bytes) throws IOException {
+        boolean isLast = chunk.getSnapshotChunk().getDone();
+        int millis = Ints.saturatedCast(SNAPSHOT_MILLIS + (isLast ? bytes / CHECKED_BYTES_PER_MILLI : 0));
+        long began = System.nanoTime();
+        awaitsLastChunk = isLast;
+        try {
+            InstallSnapshotReplyProto reply =
+                    InstallSnapshotReplyProto.parseFrom(link.call(FrameType.SNAPSHOT, chunk, millis));
+            replied(reply.getTerm(), began);
+            return reply;
+        } finally {
+            awaitsLastChunk = false;
+        }
     }
 
     /** Waits for an entry, or until a heartbeat is due. */

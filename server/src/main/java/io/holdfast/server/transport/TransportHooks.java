@@ -5,6 +5,7 @@ import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -44,8 +45,12 @@ public interface TransportHooks {
     /** Reports that a follower was in a term at a {@link System#nanoTime} of this node, or later. */
     void followerReported(RaftPeerId follower, long term, long nanos);
 
-    /** Reports that this node begins to send a snapshot. */
-    void sendingSnapshot(FollowerInfo follower);
+    /**
+     * Reports that this node begins to send the snapshot with an index.
+     *
+     * @param isChecking returns whether the follower checks the received files; it answers no request meanwhile
+     */
+    void sendingSnapshot(FollowerInfo follower, long index, BooleanSupplier isChecking);
 
     /** Returns the receiver of the nanoseconds from sending entries to a peer until its reply. */
     LongConsumer roundTrips(RaftPeerId peer);

@@ -55,7 +55,7 @@ class FollowerTrackerTest {
 
     @Test
     void log_isNeeded_untilTheOneThatWasSentASnapshotIsNear() {
-        followers.sending("n2", matchIndex::get, silentMillis::get);
+        followers.sending("n2", 9_000, matchIndex::get, silentMillis::get);
         assertThat(needLog(10_000)).isTrue();
 
         matchIndex.set(9_499);
@@ -69,8 +69,18 @@ class FollowerTrackerTest {
     }
 
     @Test
+    void log_isNeeded_byOneThatIsNear_untilItHasTheSnapshot() {
+        followers.sending("n2", 9_900, matchIndex::get, silentMillis::get);
+        matchIndex.set(9_800);
+        assertThat(needLog(10_000)).isTrue();
+
+        matchIndex.set(9_900);
+        assertThat(needLog(10_000)).isFalse();
+    }
+
+    @Test
     void log_isNotNeeded_byOneThatIsGone() {
-        followers.sending("n2", matchIndex::get, silentMillis::get);
+        followers.sending("n2", 9_000, matchIndex::get, silentMillis::get);
         silentMillis.set(10_001);
 
         assertThat(needLog(10_000)).isFalse();
@@ -78,8 +88,8 @@ class FollowerTrackerTest {
 
     @Test
     void log_isNeeded_whileOneOfTwoIsFarBehind() {
-        followers.sending("n2", () -> 10_000, silentMillis::get);
-        followers.sending("n3", matchIndex::get, silentMillis::get);
+        followers.sending("n2", 9_000, () -> 10_000, silentMillis::get);
+        followers.sending("n3", 9_000, matchIndex::get, silentMillis::get);
 
         assertThat(needLog(10_000)).isTrue();
     }
