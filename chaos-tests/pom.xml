@@ -111,6 +111,19 @@
   </build>
 
   <profiles>
+    <!-- This dependency only orders the modules: two cores are too few for the clusters of both. -->
+    <profile>
+      <id>slow</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.holdfast</groupId>
+          <artifactId>holdfast-contract-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>nightly</id>
       <properties>
