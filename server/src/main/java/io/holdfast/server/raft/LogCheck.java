@@ -66,7 +66,7 @@ public final class LogCheck {
         TermIndex mark = LogMark.read(dataFolder);
         LogCheck check = of(mark, SnapshotFolder.checkLatestIn(group.snapshots()), group.log());
         SnapshotFolder.checkLatestIn(dataFolder.resolve(Seed.FOLDER));
-        RaftMetadata.check(group, mark);
+        RaftMetadata.check(group);
         if (check.hasGap()) {
             VoteGuard.restrict(dataFolder); // must run first: the repair removes the traces of the gap
         }
@@ -74,6 +74,7 @@ public final class LogCheck {
             FileTrees.syncEntry(group.path()); // after a kill, the name of an installed snapshot may not be durable
         }
         check.repair();
+        RaftMetadata.raiseTerm(group, Math.max(check.snapshot.getTerm(), check.end.getTerm()));
     }
 
     /** Returns whether a data folder has a snapshot, or a restored state that becomes one. */

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /** Checks Ratis' files with the term and with the members. They have no checksums. */
@@ -37,17 +38,30 @@ final class RaftMetadata {
     }
 
     /**
-     * Refuses content that Ratis would accept although it has changed. Ratis itself does not start without a term, and
-     * uses the members of the node's identity if it cannot read its own.
-     *
-     * @param mark the last entry that the node is known to have applied
+     * Raises the stored term to that of the last entry. A follower can have synced entries of a term that this file
+     * does not have, and would then accept an earlier leader. The node needs no vote for that term: each candidate of
+     * the term has an older log. Ratis itself does not start if the file has no term.
      */
-    static void check(GroupFolder group, TermIndex mark) throws IOException {
-        Matcher term = TERM.matcher(new String(bytes(group.log().resolve(VOTES)), StandardCharsets.ISO_8859_1));
-        if (term.find() && Long.parseLong(term.group(1)) < mark.getTerm()) {
-            throw new DamagedLogException("its file " + VOTES + " has the term " + term.group(1)
-                    + ", but the node has applied an entry of term " + mark.getTerm());
+    static void raiseTerm(GroupFolder group, long lastTerm) throws IOException {
+        Path votes = group.log().resolve(VOTES);
+        Matcher term = TERM.matcher(new String(bytes(votes), StandardCharsets.ISO_8859_1));
+        if (term.find() && Long.parseLong(term.group(1)) < lastTerm) {
+            Path next = Files.writeString(
+                    votes.resolveSibling(VOTES + ".next"),
+                    "votedFor=\nterm=" + lastTerm + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.SYNC);
+            Files.move(next, votes, StandardCopyOption.ATOMIC_MOVE);
+            FileTrees.syncEntry(group.log());
         }
+    }
+
+    /**
+     * Refuses members that Ratis would accept although they have changed. Ratis uses those of the node's identity if it
+     * cannot read its own.
+     */
+    static void check(GroupFolder group) throws IOException {
         LogEntryProto members = entry(group.log().resolve(MEMBERS));
         LogEntryProto copy = entry(group.path().resolve(MEMBERS_COPY));
         if (members.hasConfigurationEntry()

@@ -163,10 +163,18 @@ class DamagedFolderIT {
     }
 
     @Test
-    void lowerTerm_isRefused() throws IOException {
+    void lowerTerm_isRaisedToThatOfTheLog() throws Exception {
+        String term = Files.readAllLines(last("raft-meta")).stream()
+                .filter(line -> line.startsWith("term="))
+                .findFirst()
+                .orElseThrow();
+        assertThat(term).isNotEqualTo("term=1");
         Files.writeString(last("raft-meta"), "votedFor=\nterm=1\n");
 
-        assertThatThrownBy(() -> DataFolder.open(configs.node("n1"))).hasMessageContaining("has the term 1, but");
+        DataFolder.open(configs.node("n1")).close();
+
+        assertThat(Files.readAllLines(last("raft-meta"))).contains(term);
+        assertThat(started()).contains(hash);
     }
 
     @Test
