@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * io.holdfast.client.Codecs}, which also creates codecs for other classes. Applications do not implement this
  * interface.
  *
- * <p>The typed codecs use these encoded forms, which contain no Java names:
+ * <p>The typed codecs use these encoded forms, which contain no names of packages:
  *
  * <table>
  *   <caption>Encoded forms</caption>
@@ -30,17 +30,40 @@ import org.jspecify.annotations.Nullable;
  *   <tr><td>String, Character</td><td>text</td></tr>
  *   <tr><td>byte[]</td><td>binary</td></tr>
  *   <tr><td>Instant</td><td>text, ISO 8601 in UTC: {@code 2026-11-22T19:20:58.5Z}</td></tr>
+ *   <tr><td>other values of java.time</td><td>text, ISO 8601: {@code PT1.5S}, {@code 2026-11-22}. A ZonedDateTime has
+ *       its zone in brackets, and a ZoneId is its id</td></tr>
+ *   <tr><td>BigDecimal</td><td>text, with its scale: {@code 1.10}, {@code 1E+3}; at most 10,000 characters</td></tr>
+ *   <tr><td>URI</td><td>text, with scheme and host in lower case, and escapes in upper case</td></tr>
  *   <tr><td>UUID</td><td>text, lower-case with hyphens</td></tr>
  *   <tr><td>enum</td><td>text: the name of the constant</td></tr>
  *   <tr><td>record</td><td>map from component name to value, in the order of declaration. When it is decoded, unknown
  *       entries are ignored, and missing entries are null</td></tr>
- *   <tr><td>List</td><td>list</td></tr>
- *   <tr><td>Set (as a component)</td><td>list, in the order of the elements' encoded bytes</td></tr>
+ *   <tr><td>sealed interface or abstract class</td><td>map with one entry, from the simple name of the value's class
+ *       to the value</td></tr>
+ *   <tr><td>List, array, Collection that is a List</td><td>list</td></tr>
+ *   <tr><td>Set</td><td>list, in the order of the elements' encoded bytes</td></tr>
  *   <tr><td>Map</td><td>map</td></tr>
- *   <tr><td>Optional (as a component)</td><td>the value, or null</td></tr>
+ *   <tr><td>Optional with a type argument</td><td>the value, or null if it is empty</td></tr>
  *   <tr><td>shared objects</td><td>reference</td></tr>
- *   <tr><td>Object (as a component)</td><td>see {@link StandardCodec}</td></tr>
+ *   <tr><td>Object; raw List, Collection, Map and Optional</td><td>see {@link StandardCodec}</td></tr>
+ *   <tr><td>type variable, wildcard, generic array</td><td>as for Object, but decoded with the type argument</td></tr>
  * </table>
+ *
+ * <p><b>Type arguments.</b> A component that is declared as {@code Box<Integer>} returns with an Integer. The codec of
+ * {@code Box.class} does not know the type argument, and would return a Long. It refuses such a value, unless the value
+ * as a whole returns equal. The same applies to an empty Optional within a collection, which would return as null. The
+ * keys of a dict and the values that a method only searches for are not refused.
+ *
+ * <p>Places that are declared as Object, as {@code ?}, or as a raw List, Collection or Map return the general types of
+ * {@link StandardCodec}. A type argument that is a class of lists or maps, such as ArrayList, returns as an equal List
+ * or Map of another class, so declare the interface. A component of the type Optional that is null returns empty.
+ *
+ * <p><b>Order of maps.</b> A map is encoded in its order of iteration. The cluster ignores this order when it compares
+ * maps, but it compares opaque values by their bytes, and the bytes of its elements decide the order of a set. So equal
+ * maps in another order make values differ if they are within an opaque value, such as a record of the standard codec,
+ * and can do so if they are within an element of a set. Methods such as {@code indexOf}, {@code remove} and {@code
+ * compareAndSet} then do not find an equal value. Use a typed codec for such records, or maps with a fixed order, such
+ * as a TreeMap.
  *
  * <p>Codecs are immutable and safe for use by multiple threads.
  *

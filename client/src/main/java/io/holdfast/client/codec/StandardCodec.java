@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  * holdfast.v1.Value} in the form that {@link Codec} describes. The codec name is {@code record:} or {@code enum:} and
  * the class name, for example {@code record:com.example.Job}, or {@code instant} or {@code uuid}.
  *
+ * <p>So are BigDecimal, URI, Optional and the other values of {@code java.time}, with {@code jdk:} and the simple name
+ * of the class, and arrays other than {@code byte[]}, with {@code jdk-array:} and {@link Class#getName}. The content of
+ * an Optional and the elements of an array have the form of this codec. A generic record or an Optional is refused if
+ * its content would be decoded as another type, such as an Integer. A codec that is registered with {@link #with} takes
+ * precedence for all of these.
+ *
  * <p><b>Security.</b> To decode a record or an enum, the codec loads the class with the encoded name and calls its
- * constructor. It loads only records and enums, and never uses Java serialization. If not all writers are trusted,
- * specify the allowed classes with {@link #readingOnly}.
+ * constructor. It creates no objects of other classes by their names, except arrays, and never uses Java serialization.
+ * If not all writers are trusted, specify the allowed classes with {@link #readingOnly}.
  *
  * <p>Opaque values cannot be keys of a dict. Use a typed codec for keys of these types.
  */

@@ -9,12 +9,14 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.event.SharedEvent;
+import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.SharedCluster;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -105,6 +109,9 @@ class CodecsTest {
                 same(new UUID(-1, 7)),
                 same(Colour.GREEN),
                 same(JOB),
+                same(new BigDecimal("1.10")),
+                same(Duration.ofMillis(-500)),
+                same(Optional.of(JOB)),
                 same(List.of()),
                 same(Map.of()),
                 same(List.of(List.of(List.of(1L), "x"), true)),
@@ -121,6 +128,64 @@ class CodecsTest {
 
     private static Arguments same(Object value) {
         return Arguments.of(value, value);
+    }
+
+    record Box<T>(T value) {}
+
+    record Retry(Box<Integer> tries, Box<Set<String>> tags) {}
+
+    interface Settings {
+        Box<Integer> tries();
+
+        void tries(Box<Integer> tries);
+    }
+
+    @Test
+    void typeArguments_comeBack() {
+        Retry retry = new Retry(new Box<>(3), new Box<>(Set.of("a")));
+        SharedDict<String, Retry> dict = shared.client().newDict(String.class, Retry.class);
+        dict.put("key", retry);
+        Settings settings = shared.client().newNamespace().as(Settings.class);
+        settings.tries(new Box<>(3));
+
+        assertThat(dict.get("key")).isEqualTo(retry);
+        assertThat(settings.tries()).isEqualTo(new Box<>(3));
+    }
+
+    @Test
+    void unknownTypeArgument_isRefusedByEachWrite() {
+        HoldfastClient client = shared.client();
+        Box<Integer> box = new Box<>(1);
+        List<Runnable> writes = List.of(
+                () -> client.newDict().put("key", box),
+                () -> client.newList().add(box),
+                () -> client.newQueue().add(box),
+                () -> client.newNamespace().set("name", box));
+
+        assertThat(writes)
+                .allSatisfy(write -> assertThatThrownBy(write::run)
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("read as another type"));
+    }
+
+    @Test
+    @SuppressWarnings("rawtypes") // a class has no type arguments
+    void unknownTypeArgument_stillMatchesWhatIsStored() {
+        Box<Long> stored = new Box<>(1L); // has the bytes of the next one
+        Box<Integer> wanted = new Box<>(1);
+        SharedDict<Box, Box> dict = shared.client().newDict(Box.class, Box.class);
+        dict.put(wanted, stored);
+        SharedList<Box> list = shared.client().newList(Box.class);
+        list.add(stored);
+        Collection<Box> queue = shared.client().newQueue(Box.class);
+        queue.add(stored);
+
+        assertThat(dict.get(wanted)).isEqualTo(stored);
+        assertThat(dict.replace(wanted, wanted, stored)).isTrue();
+        assertThat(dict.remove(wanted, wanted)).isTrue();
+        assertThat(list.indexOf(wanted)).isZero();
+        assertThat(list.compareAndSet(0, wanted, stored)).isTrue();
+        assertThat(queue.contains(wanted)).isTrue();
     }
 
     @ParameterizedTest
@@ -175,9 +240,9 @@ class CodecsTest {
     @Test
     void otherClasses_areRefusedByName_withTheWayOut() {
         SharedDict<String, Object> dict = shared.client().dict(shared.name());
-        assertThatThrownBy(() -> dict.put("a", Duration.ZERO))
+        assertThatThrownBy(() -> dict.put("a", new BitSet()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("java.time.Duration")
+                .hasMessageContaining("java.util.BitSet")
                 .hasMessageContaining("Codecs.standard().with");
         assertThatThrownBy(() -> dict.put("a", List.of(Map.of("x", new Object()))))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -35,6 +35,11 @@ public final class CollectionCodecs {
                 return null; // a reference to a deleted object; the values beside it are still readable
             }
         }
+
+        @Override
+        public ValueCodec<@Nullable T> strict() {
+            return new OfNullable<>(codec.strict());
+        }
     }
 
     record OfOptional(ValueCodec<@Nullable Object> held) implements ValueCodec<Optional<Object>> {
@@ -46,6 +51,40 @@ public final class CollectionCodecs {
         @Override
         public Optional<Object> decode(Value value, int depth) {
             return Optional.ofNullable(Nesting.decode(held, value, depth));
+        }
+    }
+
+    /** The strict codec of an Optional in a place where the encoded null stands for null. */
+    record OfPresent(ValueCodec<Object> optional) implements ValueCodec<Object> {
+        @Override
+        public Value encode(Object value, int depth) {
+            if (value instanceof Optional<?> held && held.isEmpty()) {
+                throw new RoundTrip.ChangedPart("An empty Optional within a collection or another Optional would be "
+                        + "read as null. Use null, or put the Optional into a record.");
+            }
+            return optional.encode(value, depth);
+        }
+
+        @Override
+        public Object decode(Value value, int depth) {
+            return optional.decode(value, depth);
+        }
+    }
+
+    /** Encodes a Collection that is a List. No other one is equal to the List that it is decoded as. */
+    record OfCollection<T extends @Nullable Object>(OfList<T> list) implements ValueCodec<Collection<T>> {
+        @Override
+        public Value encode(Collection<T> value, int depth) {
+            if (value instanceof List<T> elements) {
+                return list.encode(elements, depth);
+            }
+            throw new IllegalArgumentException("A " + value.getClass().getName()
+                    + " that is declared as a Collection would be read as a List. Declare a Set, or pass a List.");
+        }
+
+        @Override
+        public Collection<T> decode(Value value, int depth) {
+            return list.decode(value, depth);
         }
     }
 
@@ -69,6 +108,11 @@ public final class CollectionCodecs {
             List<T> decoded = new ArrayList<>(value.getList().getElementsCount());
             value.getList().getElementsList().forEach(each -> decoded.add(Nesting.decode(element, each, depth + 1)));
             return Collections.unmodifiableList(decoded);
+        }
+
+        @Override
+        public ValueCodec<List<T>> strict() {
+            return new OfList<>(element.strict());
         }
     }
 
@@ -123,6 +167,11 @@ public final class CollectionCodecs {
                 values.add(Nesting.decode(value, entry.getValue(), depth + 1));
             }
             return Collections.unmodifiableMap(DecodedKeys.map(keys, values));
+        }
+
+        @Override
+        public ValueCodec<Map<K, V>> strict() {
+            return new OfMap<>(key.strict(), value.strict());
         }
     }
 }

@@ -38,8 +38,13 @@ public final class ContentCodec<T extends @Nullable Object> {
         return new ContentCodec<>(ValueCodec.of(codec));
     }
 
-    /** Encodes a value. */
+    /** Encodes a value that is going to be stored. */
     public Value encode(T value) {
+        return RoundTrip.encode(codec, value);
+    }
+
+    /** Encodes a key, or a value to compare with. It need not return equal, because it must match what is stored. */
+    public Value encodeToMatch(T value) {
         return codec.encode(value, 1);
     }
 

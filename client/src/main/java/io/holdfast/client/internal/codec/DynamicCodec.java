@@ -12,11 +12,13 @@ import io.holdfast.protocol.v1.Value;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -31,12 +33,15 @@ import org.jspecify.annotations.Nullable;
 public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable Object> {
     private static final String RECORD = "record:";
     private static final String ENUM = "enum:";
+    private static final String JDK = "jdk:";
+    private static final String ARRAY = "jdk-array:";
     private static final Map<String, Class<?>> BUILT_IN = Map.of("instant", Instant.class, "uuid", UUID.class);
 
     private final Map<String, Registered> registered;
     private final @Nullable Set<Class<?>> readable;
     private final @Nullable ReferenceResolver references;
     private final TypedCodecs types = new TypedCodecs(this);
+    private final DynamicCodec strict;
 
     private record Registered(
             String name, Class<?> type, Function<Object, byte[]> write, Function<byte[], Object> read) {}
@@ -48,6 +53,15 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         this.registered = registered;
         this.readable = readable;
         this.references = references;
+        this.strict = new DynamicCodec(this);
+    }
+
+    /** Creates the strict form of a codec. */
+    private DynamicCodec(DynamicCodec lenient) {
+        this.registered = lenient.registered;
+        this.readable = lenient.readable;
+        this.references = lenient.references;
+        this.strict = this;
     }
 
     /** Returns a new codec that does not decode references. */
@@ -82,7 +96,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     @Override
     @SuppressWarnings("unchecked") // the codec that is found for a class has its type
     public <T> ValueCodec<T> typed(Class<T> type) {
-        return (ValueCodec<T>) types.of(type);
+        return (ValueCodec<T>) types.root(DeclaredType.of(type));
     }
 
     /**
@@ -93,13 +107,27 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     @Override
     @SuppressWarnings("deprecation") // only applications should not call it
     public ValueCodec<Object> typed(Type type) {
-        return types.of(type);
+        return types.root(DeclaredType.of(type));
     }
 
     @Override
     @SuppressWarnings("unchecked") // Object is any type
     public ValueCodec<Object> objects() {
         return (ValueCodec<Object>) (ValueCodec<?>) this;
+    }
+
+    @Override
+    public DynamicCodec strict() {
+        return strict;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the strict form is its own strict form
+    boolean isStrict() {
+        return strict == this;
+    }
+
+    TypedCodecs types() {
+        return types;
     }
 
     boolean isRegistered(Class<?> type) {
@@ -135,7 +163,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         if (value instanceof Map<?, ?> map) {
             return encodeMap(map, depth);
         }
-        return encodeByClass(value, depth);
+        return encodeByClass(value, DeclaredType.UNKNOWN, depth);
     }
 
     @SuppressWarnings("unchecked") // the map is only read
@@ -144,31 +172,59 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
                 .encode((Map<@Nullable Object, @Nullable Object>) map, depth);
     }
 
-    private Value encodeByClass(Object value, int depth) {
-        if (value instanceof Record) {
-            return tagged(RECORD + value.getClass().getName(), value.getClass(), value, depth);
+    /**
+     * Encodes a value that is no collection.
+     *
+     * @param declared provides the type arguments; it has no effect on the encoded value
+     */
+    Value encodeByClass(Object value, DeclaredType declared, int depth) {
+        Class<?> type = storedClass(value);
+        String tag = tagOf(type);
+        if (tag != null) {
+            return tagged(tag, declared.subtype(type), value, depth);
         }
-        if (value instanceof Enum<?> constant) {
-            Class<?> type = constant.getDeclaringClass();
-            return tagged(ENUM + type.getName(), type, value, depth);
-        }
-        if (value instanceof Instant) {
-            return tagged("instant", Instant.class, value, depth);
-        }
-        if (value instanceof UUID) {
-            return tagged("uuid", UUID.class, value, depth);
-        }
-        if (ScalarCodecs.of(value.getClass()) == null) {
+        if (ScalarCodecs.of(type) == null) {
             throw new IllegalArgumentException(
                     "A " + value.getClass().getName() + " cannot be stored. Make the class a record, or register a "
                             + "codec: HoldfastClient.builder().codec(Codecs.standard().with(name, type, toBytes, "
                             + "fromBytes)).");
         }
-        return types.of(value.getClass()).encode(value, depth);
+        return types.of(DeclaredType.of(type)).encode(value, depth);
     }
 
-    private Value tagged(String tag, Class<?> type, Object value, int depth) {
-        Value plain = Nesting.encode(types.of(type), value, depth);
+    private static Class<?> storedClass(Object value) {
+        if (value instanceof Enum<?> constant) {
+            return constant.getDeclaringClass();
+        }
+        return value instanceof ZoneId ? ZoneId.class : value.getClass();
+    }
+
+    /** Returns the codec name of the opaque values of a class, or null if its values are not opaque. */
+    private static @Nullable String tagOf(Class<?> type) {
+        if (type.isRecord() || type.isEnum()) {
+            return (type.isRecord() ? RECORD : ENUM) + type.getName();
+        }
+        if (type == Instant.class || type == UUID.class) {
+            return type == Instant.class ? "instant" : "uuid";
+        }
+        if (type.isArray() && type != byte[].class) {
+            return ARRAY + type.getName();
+        }
+        return type == Optional.class || TextCodecs.of(type) != null ? JDK + type.getSimpleName() : null;
+    }
+
+    /** Counts an Optional as a level, because nothing else would limit a chain of them. */
+    private static int payloadDepth(Class<?> type, int depth) {
+        return type == Optional.class ? depth + 1 : depth;
+    }
+
+    private Value tagged(String tag, DeclaredType declared, Object value, int depth) {
+        Class<?> type = declared.raw();
+        if (registered.containsKey(tag)) {
+            throw new IllegalArgumentException("A " + type.getTypeName() + " cannot be stored, because the name '" + tag
+                    + "' is registered for another class. Register a codec for it under another name.");
+        }
+        Value plain = Nesting.encode(types.payload(declared), value, payloadDepth(type, depth));
         if (WireValues.hasReference(plain)) {
             throw new IllegalArgumentException(
                     "A shared object inside a " + type.getName() + " would be hidden from the cluster, which may "
@@ -197,7 +253,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
             case LIST -> new CollectionCodecs.OfList<@Nullable Object>(this).decode(value, depth);
             case MAP -> new CollectionCodecs.OfMap<@Nullable Object, @Nullable Object>(this, this).decode(value, depth);
             case REFERENCE -> resolveOrNull(value);
-            case OPAQUE -> decode(value.getOpaque(), depth);
+            case OPAQUE -> decode(value.getOpaque(), DeclaredType.UNKNOWN, depth);
             case KIND_NOT_SET ->
                 throw new DecodingException("The value has a kind that this client does not support. Use a client of "
                         + "the version of the cluster.");
@@ -226,21 +282,35 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         return references.resolve(object);
     }
 
-    private @Nullable Object decode(Opaque opaque, int depth) {
+    /** Decodes an opaque value with the class of its tag, and with the type arguments of the declared type. */
+    @Nullable
+    Object decode(Opaque opaque, DeclaredType declared, int depth) {
         String tag = opaque.getCodec();
         Registered known = registered.get(tag);
         if (known != null) {
             return known.read().apply(opaque.getPayload().toByteArray());
         }
-        Class<?> type = BUILT_IN.get(tag);
+        Class<?> type = builtIn(tag);
         if (type == null) {
             type = classOf(tag);
         }
         try {
-            return Nesting.decode(types.of(type), Value.parseFrom(opaque.getPayload()), depth);
+            Value payload = Value.parseFrom(opaque.getPayload());
+            return Nesting.decode(types.payload(declared.subtype(type)), payload, payloadDepth(type, depth));
         } catch (InvalidProtocolBufferException e) {
             throw new DecodingException("The payload of a value of codec '" + tag + "' is damaged", e);
         }
+    }
+
+    private static @Nullable Class<?> builtIn(String tag) {
+        if (tag.startsWith(ARRAY + "[")) { // no code of the component's class runs, and each element has its own tag
+            return load(tag.substring(ARRAY.length()));
+        }
+        if (tag.startsWith(JDK)) {
+            String name = tag.substring(JDK.length());
+            return name.equals(Optional.class.getSimpleName()) ? Optional.class : TextCodecs.named(name);
+        }
+        return BUILT_IN.get(tag);
     }
 
     private Class<?> classOf(String tag) {

@@ -15,4 +15,9 @@ public record MappedCodec<T, U>(ValueCodec<U> codec, Function<T, U> to, Function
     public T decode(Value value, int depth) {
         return from.apply(codec.decode(value, depth));
     }
+
+    @Override
+    public ValueCodec<T> strict() {
+        return new MappedCodec<>(codec.strict(), to, from);
+    }
 }

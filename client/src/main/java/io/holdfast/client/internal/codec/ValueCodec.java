@@ -18,9 +18,14 @@ public interface ValueCodec<T extends @Nullable Object> extends Codec<T> {
     /** Decodes a value at a depth, which is 1 for the outermost value. */
     T decode(Value value, int depth);
 
+    /** Returns a codec with the same encoded values that reports the parts it would change to {@link RoundTrip}. */
+    default ValueCodec<T> strict() {
+        return this;
+    }
+
     @Override
     default EncodedValue encode(T value) {
-        return new WireValue(encode(value, 1));
+        return new WireValue(RoundTrip.encode(this, value));
     }
 
     @Override

@@ -27,11 +27,16 @@ record EntryCodec<K, V>(ContentCodec<K> keys, ContentCodec<V> values, CommandExe
     }
 
     Value key(K key) {
-        return executor.limits().checkedKey(keys.encode(Objects.requireNonNull(key, "key")));
+        return executor.limits().checkedKey(keys.encodeToMatch(Objects.requireNonNull(key, "key")));
     }
 
     Value value(V value) {
         return executor.limits().checkedValue(values.encode(Objects.requireNonNull(value, "value")));
+    }
+
+    /** Encodes a value that is only compared with the stored ones. */
+    Value expected(V value) {
+        return executor.limits().checkedValue(values.encodeToMatch(Objects.requireNonNull(value, "value")));
     }
 
     MapEntry entry(Map.Entry<? extends K, ? extends V> entry) {
@@ -64,7 +69,7 @@ record EntryCodec<K, V>(ContentCodec<K> keys, ContentCodec<V> values, CommandExe
             return null;
         }
         try {
-            return value((V) value);
+            return expected((V) value);
         } catch (ClassCastException | IllegalArgumentException e) {
             return null;
         }

@@ -229,13 +229,13 @@ public final class RemoteDict<K, V> extends DictMap<K, V> {
     @Override
     public boolean replace(K key, V expected, V value) {
         return executor.execute(
-                requests.replace(codec.key(key), codec.value(expected), codec.value(value), DictReply::getDone));
+                requests.replace(codec.key(key), codec.expected(expected), codec.value(value), DictReply::getDone));
     }
 
     @Override
     public CompletableFuture<Boolean> replaceAsync(K key, V expected, V value) {
         return executor.executeAsync(
-                requests.replace(codec.key(key), codec.value(expected), codec.value(value), DictReply::getDone));
+                requests.replace(codec.key(key), codec.expected(expected), codec.value(value), DictReply::getDone));
     }
 
     @Override

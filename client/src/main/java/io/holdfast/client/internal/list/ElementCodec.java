@@ -30,6 +30,11 @@ record ElementCodec<E extends @Nullable Object>(ContentCodec<E> elements, Comman
         return executor.limits().checkedValue(elements.encode(element));
     }
 
+    /** Encodes an element that is only compared with the stored ones. */
+    Value expected(E element) {
+        return executor.limits().checkedValue(elements.encodeToMatch(element));
+    }
+
     /** Encodes all elements. Takes a copy first, because the collection can change meanwhile. */
     @SuppressWarnings("unchecked") // the array of a collection of E contains only E
     List<Value> encode(Collection<? extends E> all) {
@@ -81,7 +86,7 @@ record ElementCodec<E extends @Nullable Object>(ContentCodec<E> elements, Comman
     @Nullable
     Value lookup(@Nullable Object element) {
         try {
-            return encode((E) element);
+            return expected((E) element);
         } catch (ClassCastException | IllegalArgumentException e) {
             return null;
         }

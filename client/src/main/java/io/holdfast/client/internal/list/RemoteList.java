@@ -105,13 +105,14 @@ public final class RemoteList<E extends @Nullable Object> extends ListCollection
 
     @Override
     public boolean compareAndSet(int index, E expected, E update) {
-        return executor.execute(requests.set(index, codec.encode(update), codec.encode(expected), ListReply::getDone));
+        return executor.execute(
+                requests.set(index, codec.encode(update), codec.expected(expected), ListReply::getDone));
     }
 
     @Override
     public CompletableFuture<Boolean> compareAndSetAsync(int index, E expected, E update) {
         return executor.executeAsync(
-                requests.set(index, codec.encode(update), codec.encode(expected), ListReply::getDone));
+                requests.set(index, codec.encode(update), codec.expected(expected), ListReply::getDone));
     }
 
     @Override
@@ -151,12 +152,12 @@ public final class RemoteList<E extends @Nullable Object> extends ListCollection
 
     @Override
     public boolean compareAndRemove(int index, E expected) {
-        return executor.execute(requests.pop(index, codec.encode(expected), ListReply::getDone));
+        return executor.execute(requests.pop(index, codec.expected(expected), ListReply::getDone));
     }
 
     @Override
     public CompletableFuture<Boolean> compareAndRemoveAsync(int index, E expected) {
-        return executor.executeAsync(requests.pop(index, codec.encode(expected), ListReply::getDone));
+        return executor.executeAsync(requests.pop(index, codec.expected(expected), ListReply::getDone));
     }
 
     @Override

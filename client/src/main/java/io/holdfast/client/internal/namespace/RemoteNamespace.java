@@ -4,6 +4,7 @@ package io.holdfast.client.internal.namespace;
 import io.holdfast.client.internal.codec.CollectionCodecs;
 import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.codec.DynamicCodec;
+import io.holdfast.client.internal.codec.RoundTrip;
 import io.holdfast.client.internal.codec.ValueCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
@@ -122,7 +123,7 @@ public final class RemoteNamespace extends RemoteObject<NamespaceInfo> implement
     }
 
     private <T extends @Nullable Object> Value encoded(T value, ValueCodec<T> as) {
-        return executor.limits().checkedValue(as.encode(value, 1));
+        return executor.limits().checkedValue(RoundTrip.encode(as, value));
     }
 
     @Override

@@ -338,7 +338,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
             return null;
         }
         try {
-            return requests.executor().limits().checkedValue(codec.encode((E) item));
+            return requests.executor().limits().checkedValue(codec.encodeToMatch((E) item));
         } catch (ClassCastException | IllegalArgumentException e) {
             return null;
         }
