@@ -53,6 +53,7 @@ final class LocalNodes implements AutoCloseable {
                 cluster: compatibility
                 tls: {raft: {certificate: '%s', key: '%s', ca: '%s'}}
                 raft: {election-min: 2s, election-max: 3s}
+                sessions: {ttl: 60s, grace: 30s}
                 disk: {low: 2MiB, critical: 1MiB}
                 metrics: {queues: jobs}
                 nodes:
