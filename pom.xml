@@ -523,7 +523,7 @@
           </executions>
         </plugin>
 
-        <!-- Unit tests are *Test, integration tests *IT. Each JVM runs one test at a time.
+        <!-- Unit tests are *Test, integration tests *IT. Tests run one at a time unless they are annotated.
              Each -D option, such as -Dseeds=…, reaches the tests as a system property. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
