@@ -64,6 +64,19 @@ class FirstReleaseTest {
         assertThat(script.inspect(script.object("Q")).getQueue().getDelivered()).isEqualTo(MANY.size());
     }
 
+    /** The nodes of f43cbf8 do not refuse it, and apply the same log. */
+    @Test
+    void session_withMoreDeliveriesThanVersion4Allows_mayStillWait() {
+        script.play("a open Q queue | a created");
+        call(QueueDsl.put(script.object("Q"), MANY, null));
+        call(QueueDsl.receive(script.object("Q"), MANY.size(), null));
+        script.version(4);
+
+        Reply reply = call(QueueDsl.receive(script.object("Q"), 1, 0L));
+
+        assertThat(reply.hasTimedOut()).isTrue();
+    }
+
     @Test
     void list_isRearrangedAtOnce() {
         script.play("a open L list | a created");
