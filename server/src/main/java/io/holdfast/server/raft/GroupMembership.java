@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -51,9 +53,30 @@ public final class GroupMembership {
                     .map(peer -> RaftPeer.newBuilder(peer).setPriority(0).build())
                     .toList());
         }
-        check(raft.server()
-                .transferLeadership(new TransferLeadershipRequest(
-                        raft.clientId(), raft.server().getId(), raft.groupId(), raft.nextCall(), to, timeoutMillis)));
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                raft.clientId(), raft.server().getId(), raft.groupId(), raft.nextCall(), to, timeoutMillis);
+        try {
+            check(raft.server().transferLeadership(request));
+        } catch (IOException e) {
+            // Ratis does not cancel the timer of a completed transfer, so that timer can fail a later one too early.
+            if (!String.valueOf(e.getMessage()).contains("TIMED_OUT") || !leadsBefore(to, deadline)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Waits until a member leads, at most until a {@link System#nanoTime}, and returns whether it does. */
+    private boolean leadsBefore(RaftPeerId member, long deadline) {
+        while (!leads(member) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+        return leads(member);
+    }
+
+    private boolean leads(RaftPeerId member) {
+        RaftPeer leader = raft.leader();
+        return leader != null && leader.getId().equals(member);
     }
 
     /** Transfers leadership to the voter that lags least, and returns that member. */
