@@ -34,8 +34,11 @@ public final class ClusterVersions {
     /** Version from which the parts of the values in a command count as work. */
     public static final int COUNTED_PARTS = 5;
 
+    /** Version from which the state counts the usage of name prefixes, and can have quotas. */
+    public static final int QUOTAS = 6;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = EQUAL_REPLICAS;
+    public static final int LATEST = QUOTAS;
 
     private ClusterVersions() {}
 
