@@ -77,9 +77,9 @@ final class Fleet {
                         LoadProgram.class,
                         List.of(Long.toString(random.nextLong()), manner.name(), Integer.toString(clients)))
                 .withHeap(manner == Manner.GREEDY ? "2g" : "512m");
-        // Sorting a large list takes minutes, in which a client at the lowest priority may lose its session.
+        // A client at the lowest priority may lose its session, and work that takes minutes would never be finished.
         ClientProcess process =
-                ClientProcess.start(cluster, name, manner == Manner.LARGE ? program : program.yielding());
+                ClientProcess.start(cluster, name, manner.needsOneSession() ? program : program.yielding());
         all.add(process);
         running.add(new Member(process, manner, clients));
     }

@@ -32,6 +32,9 @@ public final class HeapRun {
     /** Maximum share of the heap in use after collections, so that there is space for the next burst. */
     private static final double MOST_HEAP = 0.85;
 
+    /** Time by which the load may continue after its duration, so that a slow machine completes its work too. */
+    private static final Duration OVERTIME = Duration.ofMinutes(5);
+
     private final long seed;
     private final Duration duration;
     private final HeapLoad load;
@@ -49,7 +52,8 @@ public final class HeapRun {
     /**
      * Creates a run.
      *
-     * @param duration the time of the load, without that of starting and judging
+     * @param duration the time of the load, without that of starting and judging. The load continues for up to five
+     *     further minutes while a manner has not completed its work once, or a bug has not shown.
      * @param heap the heap of every node, as for {@code -Xmx}
      */
     public HeapRun(long seed, Duration duration, HeapLoad load, String heap) {
@@ -113,7 +117,7 @@ public final class HeapRun {
                 fleet.freeze(Manner.STEADY);
                 fleet.kill(Manner.HOARDING);
             }
-            while (System.nanoTime() - started < duration.toNanos()
+            while (continues(Duration.ofNanos(System.nanoTime() - started), fleet)
                     && cluster.endedByThemselves().isEmpty()
                     && !hasShown(fleet, monitor)) {
                 Await.pause(random.nextInt(5_000));
@@ -136,6 +140,22 @@ public final class HeapRun {
             violations.add(e.getMessage());
         }
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+    }
+
+    private boolean continues(Duration elapsed, Fleet fleet) {
+        boolean isUnfinished = bug != null || !missingWork(fleet).isEmpty();
+        return elapsed.compareTo(isUnfinished ? duration.plus(OVERTIME) : duration) < 0;
+    }
+
+    /** Returns the operations that the manners of the load need, and that have never taken effect. */
+    private List<String> missingWork(Fleet fleet) {
+        Map<String, Fleet.Count> operations = fleet.operations();
+        return Stream.of(Manner.values())
+                .filter(load::has)
+                .map(Manner::needed)
+                .filter(name ->
+                        operations.getOrDefault(name, new Fleet.Count(0, 0)).done() == 0)
+                .toList();
     }
 
     /** Returns whether there is a bug, and the run has found it. */
@@ -185,9 +205,7 @@ public final class HeapRun {
             require(fleet.hoardersKilled() > 0, "no client was killed that owned much");
             require(fleet.freezes() > 0, "no client was frozen");
         }
-        for (Manner manner : Manner.values()) {
-            require(!load.has(manner) || operations.containsKey(manner.needed()), "there was no " + manner.needed());
-        }
+        missingWork(fleet).forEach(name -> require(false, "there was no " + name));
     }
 
     private void require(boolean held, String otherwise) {

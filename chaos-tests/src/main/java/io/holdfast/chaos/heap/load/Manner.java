@@ -30,4 +30,9 @@ public enum Manner {
     public String needed() {
         return needed;
     }
+
+    /** Returns whether one piece of the work takes minutes, and begins again if the session is lost. */
+    public boolean needsOneSession() {
+        return this == LARGE || this == OWNING || this == LOCKING;
+    }
 }
