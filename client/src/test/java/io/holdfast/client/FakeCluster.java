@@ -95,6 +95,8 @@ public final class FakeCluster implements AutoCloseable {
     private boolean deafToKeepAlives;
     private boolean losesAcknowledgements;
     private int lostAcknowledgements;
+    private long takenBack;
+    private boolean unmutesAtClose;
     private int hellos;
     private @Nullable Hello lastHello;
 
@@ -238,6 +240,24 @@ public final class FakeCluster implements AutoCloseable {
         }
     }
 
+    /** Returns the number of returnable outcomes that were not acknowledged when their sessions ended. */
+    long takenBack() {
+        monitor.lock();
+        try {
+            return takenBack;
+        } finally {
+            monitor.unlock();
+        }
+    }
+
+    /** Holds outcomes back, and sends them when Close has arrived. */
+    void muteUntilClose() {
+        locked(() -> {
+            mute = true;
+            unmutesAtClose = true;
+        });
+    }
+
     /** Refuses each Hello to a node, until the method is called again with an empty detail. */
     public void refuseHellos(int node, String detail, boolean retry) {
         locked(() -> nodes.get(node).refusal =
@@ -355,6 +375,9 @@ public final class FakeCluster implements AutoCloseable {
     private void end(Session session, SessionEnded.Reason reason) {
         sessions.remove(session.id);
         objects.ended(session);
+        takenBack += session.outcomes.values().stream()
+                .filter(outcome -> outcome.getDone().hasReturnable())
+                .count();
         session.tell(ServerFrame.newBuilder()
                 .setSessionEnded(SessionEnded.newBuilder().setReason(reason))
                 .build());
@@ -727,7 +750,13 @@ public final class FakeCluster implements AutoCloseable {
                                 .build());
                     }
                 }
-                case CLOSE -> end(session, SessionEnded.Reason.CLOSED);
+                case CLOSE -> {
+                    if (unmutesAtClose) {
+                        mute = false;
+                        session.outcomes.forEach(session::tell);
+                    }
+                    end(session, SessionEnded.Reason.CLOSED);
+                }
                 case FRAME_NOT_SET -> violations.add("an empty frame");
             }
             return session;
@@ -758,6 +787,7 @@ public final class FakeCluster implements AutoCloseable {
             }
             Session lost = sessions.get(hello.getLostSession().getSession());
             if (lost != null && lost.key().equals(hello.getLostSession())) {
+                lost.outcomes.keySet().removeAll(hello.getLostReceivedList());
                 end(lost, SessionEnded.Reason.CLOSED);
             }
             Session session = hello.hasResume()

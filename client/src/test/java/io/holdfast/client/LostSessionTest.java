@@ -4,6 +4,7 @@ package io.holdfast.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.lock.LockHandle;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the cluster ends a lost session before the client opens the next one or is closed. */
 @Timeout(60)
@@ -115,6 +118,65 @@ class LostSessionTest {
             cluster.await(() -> cluster.openSessions() == 0);
             assertThat(cluster.isLocked("lock")).isFalse();
             assertThat(held.isHeld()).isFalse();
+        }
+    }
+
+    /** Takes an item, whose acknowledgement is lost with the leader. */
+    private static void takeBeforeAnOutage(HoldfastClient client, FakeCluster cluster) throws Exception {
+        SharedQueue<String> queue = client.queue("queue", String.class);
+        queue.put("item");
+        cluster.loseAcknowledgements(true);
+        assertThat(queue.poll()).isEqualTo("item");
+        cluster.await(() -> cluster.lostAcknowledgements() == 1);
+        cluster.lead(-1);
+        cluster.breakStreams();
+        cluster.loseAcknowledgements(false);
+    }
+
+    @Test
+    void receivedItem_doesNotReturnWithTheLostSession() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(3);
+                HoldfastClient client = connect(cluster)) {
+            takeBeforeAnOutage(client, cluster);
+            loseSession(client);
+            cluster.lead(2);
+            awaitOther(0, client);
+
+            assertThat(cluster.openSessions()).isEqualTo(1);
+            assertThat(cluster.takenBack()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void receivedItem_doesNotReturn_ifTheClientIsClosedDuringTheOutage(boolean isLost) throws Exception {
+        try (FakeCluster cluster = new FakeCluster(3);
+                HoldfastClient client = connect(cluster)) {
+            takeBeforeAnOutage(client, cluster);
+            if (isLost) {
+                loseSession(client);
+            }
+            closeUntilThereIsALeader(client, cluster);
+
+            cluster.await(() -> cluster.openSessions() == 0);
+            assertThat(cluster.takenBack()).isZero();
+        }
+    }
+
+    @Test
+    void itemThatArrivesAfterClose_returns_andNoCallerGetsIt() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(1)) {
+            CompletableFuture<String> taken;
+            try (HoldfastClient client = connect(cluster)) {
+                SharedQueue<String> queue = client.queue("queue", String.class);
+                queue.put("item");
+                cluster.muteUntilClose();
+                taken = queue.takeAsync();
+                cluster.await(() -> cluster.returnable() == 1);
+            }
+
+            assertThatThrownBy(taken::join).hasCauseInstanceOf(ClientClosedException.class);
+            assertThat(cluster.takenBack()).isEqualTo(1);
         }
     }
 

@@ -139,7 +139,9 @@ final class SessionHandshake {
             }
             batcher.add(new GatewayRequest.StateRead(context -> resume(term, stream, key, context)));
         } else if (hello.hasLostSession()) {
-            batcher.add(new GatewayRequest.StateRead(context -> replace(term, stream, hello, context)));
+            if (LostOutcomes.acknowledge(term, stream, hello, batcher)) {
+                batcher.add(new GatewayRequest.StateRead(context -> replace(term, stream, hello, context)));
+            }
         } else {
             open(stream, hello);
         }

@@ -5,8 +5,10 @@ import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Request;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +22,15 @@ import org.jspecify.annotations.Nullable;
  * acknowledgement. That request can be lost with its connection. So the acknowledgement is sent again over the next
  * connection, unless a later command has had an outcome: the cluster processes the messages of a connection in order.
  *
- * <p>Only the transport's thread adds acknowledgements. Only the thread that currently sends removes them.
+ * <p>A session may end without a next connection. So the client reports all returnable outcomes whose acknowledgements
+ * may not have been applied when it ends the session ({@link #seal}).
+ *
+ * <p>Only the transport's thread adds acknowledgements. Only the thread that currently sends removes them. The lock of
+ * this object guards each step of a returnable outcome, so that the report misses none.
  */
 final class Acknowledgements {
     /** Maximum number of acknowledgements in one request. */
-    private static final int MOST_PER_REQUEST = 1_000;
+    static final int MOST_PER_REQUEST = 1_000;
 
     private final Queue<Long> received = new ConcurrentLinkedQueue<>();
     /** Returnable outcomes whose acknowledgement was not sent over the current connection. */
@@ -33,16 +39,37 @@ final class Acknowledgements {
      * Returnable outcomes whose acknowledgement was sent over the current connection in a separate request, and may not
      * have arrived.
      */
-    private final Queue<SentAlone> sentAlone = new ArrayDeque<>();
+    private final Queue<Sent> sentAlone = new ArrayDeque<>();
+    /** Returnable outcomes whose acknowledgement is in a command that may not have been applied. */
+    private final Queue<Sent> sentInCommand = new ArrayDeque<>();
+
+    private boolean sealed;
     /** The last command that had an outcome. Written by the transport's thread. */
     private volatile long lastSettled;
 
     /**
-     * An acknowledgement that was sent in a separate request.
+     * An acknowledgement of a returnable outcome that was sent.
      *
      * @param after the last command that was sent before it
      */
-    private record SentAlone(long sequence, long after) {}
+    private record Sent(long sequence, long after) {}
+
+    /** Returns whether the report is complete. The caller holds the lock until it has added its outcome. */
+    synchronized boolean isSealed() {
+        return sealed;
+    }
+
+    /**
+     * Returns the returnable outcomes whose acknowledgements may not have been applied, in ascending order. The end of
+     * the session takes back each one that arrives later, so no caller may get it.
+     */
+    synchronized List<Long> seal() {
+        sealed = true;
+        Stream<Long> sent = Stream.concat(sentAlone.stream(), sentInCommand.stream())
+                .filter(each -> each.after() >= lastSettled)
+                .map(Sent::sequence);
+        return Stream.concat(sent, urgent.stream()).sorted().distinct().toList();
+    }
 
     /** Adds a command whose outcome was received. */
     void add(long sequence, boolean isReturnable) {
@@ -57,18 +84,27 @@ final class Acknowledgements {
 
     /** Adds acknowledgements to a command, beginning with the urgent ones. */
     void drainTo(Command.Builder command) {
-        drain(urgent, command);
-        drain(received, command);
+        if (isUrgent()) {
+            drainUrgentTo(command);
+        }
+        while (command.getAcknowledgedCount() < MOST_PER_REQUEST && !received.isEmpty()) {
+            command.addAcknowledged(received.element());
+            received.remove(); // last, because adding can fail when memory is exhausted
+        }
     }
 
-    private static void drain(Queue<Long> from, Command.Builder command) {
-        while (command.getAcknowledgedCount() < MOST_PER_REQUEST) {
-            Long next = from.peek();
-            if (next == null) {
-                return;
-            }
-            command.addAcknowledged(next);
-            from.remove(); // last, because adding can fail when memory is exhausted
+    private synchronized void drainUrgentTo(Command.Builder command) {
+        forgetApplied(sentInCommand);
+        while (command.getAcknowledgedCount() < MOST_PER_REQUEST && !urgent.isEmpty()) {
+            sentInCommand.add(new Sent(urgent.element(), command.getSequence() - 1));
+            command.addAcknowledged(urgent.element());
+            urgent.remove(); // last, because adding can fail when memory is exhausted
+        }
+    }
+
+    private void forgetApplied(Queue<Sent> sent) {
+        while (!sent.isEmpty() && sent.element().after() < lastSettled) {
+            sent.remove();
         }
     }
 
@@ -77,15 +113,12 @@ final class Acknowledgements {
      *
      * @param lastSequence the last command that was sent
      */
-    @Nullable
-    Request urgentRequest(long lastSequence) {
-        while (!sentAlone.isEmpty() && sentAlone.element().after() < lastSettled) {
-            sentAlone.remove();
-        }
+    synchronized @Nullable Request urgentRequest(long lastSequence) {
+        forgetApplied(sentAlone);
         Acknowledge.Builder acknowledge = Acknowledge.newBuilder();
         while (acknowledge.getSequencesCount() < MOST_PER_REQUEST && !urgent.isEmpty()) {
             long next = urgent.element();
-            sentAlone.add(new SentAlone(next, lastSequence));
+            sentAlone.add(new Sent(next, lastSequence));
             acknowledge.addSequences(next);
             urgent.remove(); // last, because adding can fail when memory is exhausted
         }
@@ -95,7 +128,7 @@ final class Acknowledgements {
     }
 
     /** Handles a new connection. Acknowledgements in separate requests may have been lost with the previous one. */
-    void reconnected() {
+    synchronized void reconnected() {
         sentAlone.forEach(each -> urgent.add(each.sequence()));
         sentAlone.clear();
     }

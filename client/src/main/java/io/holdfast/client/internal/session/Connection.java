@@ -5,11 +5,13 @@ import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.NodeStream;
+import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Close;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Requests;
 import io.holdfast.protocol.v1.Results;
 import io.holdfast.protocol.v1.ServerFrame;
@@ -17,6 +19,7 @@ import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.SessionsGrpc;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** The stream of a session to one node. */
@@ -158,7 +161,15 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
                 .build());
     }
 
-    void sendClose() {
+    /** Ends the session. The end does not take back these outcomes, which callers have received. */
+    void sendClose(List<Long> outcomes) {
+        for (int from = 0; from < outcomes.size(); from += Acknowledgements.MOST_PER_REQUEST) {
+            int to = Math.min(outcomes.size(), from + Acknowledgements.MOST_PER_REQUEST);
+            Acknowledge.Builder some = Acknowledge.newBuilder().addAllSequences(outcomes.subList(from, to));
+            send(Requests.newBuilder()
+                    .addRequests(Request.newBuilder().setAcknowledge(some))
+                    .build());
+        }
         sendMessage(
                 ClientFrame.newBuilder().setClose(Close.getDefaultInstance()).build());
     }

@@ -118,7 +118,7 @@ final class LeaderSearch {
         if (key != null) {
             hello.setResume(key);
         } else if (lost != null) {
-            hello.setLostSession(lost);
+            hello.setLostSession(lost).addAllLostReceived(session.lostReceived());
         }
         return hello.build();
     }

@@ -258,13 +258,7 @@ final class Sender {
             connection.send(frame);
         }
         if (closeDue.getAndSet(false)) {
-            // The end of the session must not take back results that callers have already received.
-            for (Request last = received.urgentRequest(lastSequence);
-                    last != null;
-                    last = received.urgentRequest(lastSequence)) {
-                connection.send(Requests.newBuilder().addRequests(last).build());
-            }
-            connection.sendClose();
+            connection.sendClose(received.seal());
         }
     }
 

@@ -5,6 +5,7 @@ import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.concurrent.StackSpace;
 import io.holdfast.client.internal.transport.Observers;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Cancel;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Result;
@@ -33,6 +34,7 @@ public final class Session {
     private final InFlight inFlight = new InFlight();
     private final Acknowledgements received = new Acknowledgements();
     private final Sender sender = new Sender(this, outbox, inFlight, received);
+    private volatile List<Long> lostReceived = List.of();
     private volatile SessionLimits limits = SessionLimits.UNKNOWN;
     private volatile @Nullable SessionKey key;
     private volatile @Nullable Lease lease;
@@ -55,6 +57,8 @@ public final class Session {
         SessionKey current = key;
         Session next = new Session(nanoTime, maxQueued, observers, current == null ? lost : current);
         next.limits = limits;
+        List<Long> all = current == null ? lostReceived : sealReceived();
+        next.lostReceived = all.subList(Math.max(0, all.size() - Limits.LOST_RECEIVED), all.size());
         return next;
     }
 
@@ -85,6 +89,16 @@ public final class Session {
     @Nullable
     SessionKey lost() {
         return lost;
+    }
+
+    /** Returns the returnable outcomes of the {@linkplain #lost lost session} that the cluster must not take back. */
+    List<Long> lostReceived() {
+        return lostReceived;
+    }
+
+    /** Accepts no further returnable outcome, and returns those to report; see {@link Acknowledgements#seal}. */
+    List<Long> sealReceived() {
+        return received.seal();
     }
 
     /** Returns the lease, or null if the session is not open yet. */
@@ -162,9 +176,10 @@ public final class Session {
             if (result.hasOutcome()) {
                 // First, because this can fail when memory is exhausted.
                 Completion.CommandOutcome outcome = new Completion.CommandOutcome(result.getOutcome());
-                PendingRequest pending = inFlight.removeCommand(result.getId());
-                if (pending != null) {
-                    complete(pending, outcome, acknowledged);
+                if (result.getOutcome().getDone().hasReturnable()) {
+                    accept(result.getId(), outcome, acknowledged);
+                } else {
+                    complete(result.getId(), outcome);
                 }
             } else if (result.hasAnswer()) {
                 Completion answered = new Completion.QueryAnswer(result.getAnswer());
@@ -183,13 +198,22 @@ public final class Session {
         }
     }
 
-    private void complete(PendingRequest pending, Completion.CommandOutcome outcome, List<Runnable> acknowledged) {
-        boolean isReturnable = outcome.outcome().getDone().hasReturnable();
-        acknowledge(pending.number(), isReturnable);
-        if (isReturnable) {
-            acknowledged.add(() -> pending.complete(outcome));
-        } else {
+    private void complete(long sequence, Completion.CommandOutcome outcome) {
+        PendingRequest pending = inFlight.removeCommand(sequence);
+        if (pending != null) {
+            acknowledge(sequence, false);
             pending.complete(outcome);
+        }
+    }
+
+    /** Accepts a returnable outcome, unless the session ends without it. Its request then fails with the session. */
+    private void accept(long sequence, Completion.CommandOutcome outcome, List<Runnable> acknowledged) {
+        synchronized (received) {
+            PendingRequest pending = received.isSealed() ? null : inFlight.removeCommand(sequence);
+            if (pending != null) {
+                acknowledge(sequence, true);
+                acknowledged.add(() -> pending.complete(outcome));
+            }
         }
     }
 

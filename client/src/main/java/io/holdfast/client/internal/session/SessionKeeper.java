@@ -188,7 +188,7 @@ public final class SessionKeeper implements AutoCloseable {
         }
         if (closing) {
             search.welcome(welcome);
-            from.sendClose();
+            from.sendClose(session.sealReceived());
             return;
         }
         Session opened = session;
