@@ -37,6 +37,9 @@ public final class ClusterVersions {
     /** Version from which the state counts the usage of name prefixes, and can have quotas. */
     public static final int QUOTAS = 6;
 
+    /** Version from which a new queue continues above the item ids of deleted queues and of earlier clusters. */
+    public static final int UNIQUE_ITEM_IDS = 6;
+
     /** Highest version that this release supports. */
     public static final int LATEST = QUOTAS;
 

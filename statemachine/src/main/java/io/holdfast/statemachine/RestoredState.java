@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.protocol.ClusterVersions;
+import java.util.List;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.log.ExpireSessions;
@@ -21,23 +25,33 @@ public final class RestoredState {
     /** Empty entry. It names a budget, because an entry without one has the rules of the first release. */
     private static final LogEntry PULSE = LogEntry.newBuilder().setWork(50_000).build();
 
+    /** Queues that are changed with one write. */
+    private static final int CHUNK_ROWS = 1_000;
+
     private RestoredState() {}
 
     /**
-     * Finishes the work of committed entries, moves the revision ahead, and lets all sessions expire. Log time does
-     * not advance. No other kernel may use the store meanwhile.
+     * Finishes the work of committed entries, moves the revision, the ids of new items and the index ahead, and lets all
+     * sessions expire. Log time does not advance. No other kernel may use the store meanwhile.
      *
-     * @param revision number above all revisions that the old cluster has reached, also after this state
+     * @param revision number above all revisions, item ids and indexes that the old cluster has reached, also after
+     *     this state
+     * @param version cluster version to which an older state rises, so that its rules apply to the first client
      * @return the position of the new state
      * @throws IllegalArgumentException if the state has already reached the revision
      */
-    public static Position prepare(Store store, long revision) {
+    public static Position prepare(Store store, long revision, int version) {
         try (Kernel kernel = new Kernel(store)) {
             finish(kernel, PULSE);
         }
         advance(new Rows(store), revision);
+        advanceQueues(new Rows(store), revision); // before the sessions end, because that adds dead letters
         try (Kernel kernel = new Kernel(store)) {
             finish(kernel, expiryOfAll(kernel.view()));
+            if (version > kernel.version()) {
+                finish(kernel, PULSE.toBuilder().setVersion(version).build());
+            }
+            kernel.apply(Math.max(revision, kernel.appliedIndex() + 1), TERM, PULSE, ApplyListener.NONE);
             return new Position(TERM, kernel.appliedIndex());
         }
     }
@@ -48,11 +62,26 @@ public final class RestoredState {
             throw new IllegalArgumentException(
                     "the state has revision " + meta.getRevision() + ", which is not below " + revision);
         }
-        rows.update(
-                Tables.META,
-                Tables.META.key(),
-                meta.toBuilder().setRevision(revision).build());
+        MetaRow.Builder ahead = meta.toBuilder().setRevision(revision);
+        if (meta.getVersion() >= ClusterVersions.UNIQUE_ITEM_IDS) { // otherwise the rise to that version does it
+            ahead.setUsedItemId(Math.max(meta.getUsedItemId(), revision));
+        }
+        rows.update(Tables.META, Tables.META.key(), ahead.build());
         rows.commit();
+    }
+
+    /** Lets each queue continue above an id. Its items keep theirs. A gap between ids is valid in all versions. */
+    private static void advanceQueues(Rows rows, long id) {
+        Key end = Tables.QUEUES.key().afterPrefix();
+        List<View.Row<QueueRow>> queues = rows.scan(Tables.QUEUES, Tables.QUEUES.key(), end, CHUNK_ROWS);
+        while (!queues.isEmpty()) {
+            for (View.Row<QueueRow> queue : queues) {
+                long last = Math.max(queue.row().getLastOrder(), id);
+                rows.upsert(Tables.QUEUES, queue.key(), queue.row().toBuilder().setLastOrder(last).build());
+            }
+            rows.commit();
+            queues = rows.scan(Tables.QUEUES, queues.get(queues.size() - 1).key().next(), end, CHUNK_ROWS);
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import io.holdfast.protocol.ClusterVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,7 +36,7 @@ class RestoredStateTest {
 
     @Test
     void allSessionsEnd_andNothingPassesBetweenThem() {
-        RestoredState.prepare(script.store(), 1_000_000);
+        RestoredState.prepare(script.store(), 1_000_000, ClusterVersions.LATEST);
         script.restart();
 
         assertThat(script.kernel().sessionCount()).isZero();
@@ -49,7 +50,7 @@ class RestoredStateTest {
     @Test
     void revisionThatWasReached_isRefused() {
         assertThatThrownBy(() ->
-                        RestoredState.prepare(script.store(), script.kernel().revision()))
+                        RestoredState.prepare(script.store(), script.kernel().revision(), ClusterVersions.LATEST))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 public interface Delivery<E> extends AutoCloseable {
     /**
      * Returns the id of the item within its queue. Items that were put later have greater ids. An item keeps its id
-     * when it returns to the queue.
+     * when it returns to the queue, and in a restored cluster. The ids of a queue's name do not repeat after a restore,
+     * or when the queue is deleted and created again. They have gaps, and need 64 bits.
      */
     long id();
 

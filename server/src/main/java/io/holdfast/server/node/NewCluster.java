@@ -151,7 +151,7 @@ public final class NewCluster {
             throw clockIsBehind("the state was restored at a later time");
         }
         Path seed = FileTrees.createPrivate(building.resolve(Seed.FOLDER));
-        Seed.write(store, RestoredState.prepare(store, revision), seed);
+        Seed.write(store, RestoredState.prepare(store, revision, config.maxVersion()), seed);
         Files.move(seed, staged, StandardCopyOption.ATOMIC_MOVE);
         FileTrees.syncEntry(data);
     }

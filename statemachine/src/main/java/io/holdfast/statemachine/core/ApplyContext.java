@@ -88,6 +88,9 @@ public final class ApplyContext {
         if (version() < ClusterVersions.EQUAL_REPLICAS && entryVersion >= ClusterVersions.EQUAL_REPLICAS) {
             migration.begin();
         }
+        if (version() < ClusterVersions.UNIQUE_ITEM_IDS && entryVersion >= ClusterVersions.UNIQUE_ITEM_IDS) {
+            useItemId(revision); // the state may have been restored under an earlier version
+        }
         meta.setVersion(Math.max(meta.getVersion(), entryVersion));
         rows.setVersion(version());
     }
@@ -125,6 +128,16 @@ public final class ApplyContext {
     /** Begins a new revision, and returns it. Each command has a revision, and so has each grant to a waiter. */
     public long nextRevision() {
         return ++revision;
+    }
+
+    /** Returns the id above which the items of a new queue begin. */
+    public long usedItemId() {
+        return meta.getUsedItemId();
+    }
+
+    /** Lets the items of queues that are created from now on begin above this id. A rollback does not undo it. */
+    public void useItemId(long id) {
+        meta.setUsedItemId(Math.max(meta.getUsedItemId(), id));
     }
 
     /** Returns the session whose command is being applied. */

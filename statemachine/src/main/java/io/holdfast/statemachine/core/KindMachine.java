@@ -35,6 +35,9 @@ public interface KindMachine {
      */
     boolean destroy(ApplyContext context, ObjectId object);
 
+    /** Handles the deletion of the object's name, which another object may get. The object still exists. */
+    default void nameDeleted(ApplyContext context, ObjectId object) {}
+
     /**
      * Returns the parameters that a later open must name too. Parameters that matter only when the object is created
      * are left out.

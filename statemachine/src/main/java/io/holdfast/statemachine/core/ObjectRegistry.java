@@ -208,6 +208,7 @@ public final class ObjectRegistry {
         context.rows().delete(Tables.NAMES, key);
         ObjectId object = new ObjectId(bound.getObject());
         ObjectRow row = require(context.rows(), object);
+        context.machine(row.getKind()).nameDeleted(context, object);
         ObjectRow.Builder unnamed = row.toBuilder().clearName();
         if (context.version() >= ClusterVersions.ACCESS_CONTROL) {
             unnamed.setFormerName(name);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -338,10 +339,18 @@ public final class QueueMachine implements KindMachine {
                                 .setMaxsize(Math.max(0, queue.getMaxsize()))
                                 .setMaxDeliveries(queue.getMaxDeliveries())
                                 .setDeadLetter(queue.getDeadLetter())
+                                .setLastOrder(context.usedItemId())
                                 .setContents(context.revision())
                                 .setDeliveries(context.revision())
                                 .build());
         return null;
+    }
+
+    @Override
+    public void nameDeleted(ApplyContext context, ObjectId object) {
+        if (context.version() >= ClusterVersions.UNIQUE_ITEM_IDS) {
+            context.useItemId(QueueEditor.require(context, object).row.getLastOrder());
+        }
     }
 
     @Override

@@ -160,6 +160,7 @@ public final class QueueGenerator implements KindGenerator {
     @Override
     public Command.Builder command(SeededRandom random, long object, long session, WorldModel world) {
         ObjectId queue = new ObjectId(object);
+        long before = world.object(object) instanceof QueueModel model ? model.idBeforeFirst : 0;
         return switch (random.below(40)) {
             case 0 -> QueueDsl.get(queue, random.below(2) - 1, timeout(random));
             case 1, 2, 3, 4, 5 -> QueueDsl.get(queue, random.between(1, 3), timeout(random));
@@ -167,8 +168,8 @@ public final class QueueGenerator implements KindGenerator {
             case 12, 13, 14 -> QueueDsl.taskDone(queue, random.below(3));
             case 15, 16 -> QueueDsl.join(queue, timeout(random));
             case 17 -> QueueDsl.remove(queue, value(random, world));
-            case 18 -> QueueDsl.removeItem(queue, random.below(30));
-            case 19 -> random.oneIn(3) ? QueueDsl.clear(queue) : QueueDsl.removeItem(queue, random.below(10));
+            case 18 -> QueueDsl.removeItem(queue, before + random.below(30));
+            case 19 -> random.oneIn(3) ? QueueDsl.clear(queue) : QueueDsl.removeItem(queue, before + random.below(10));
             case 20 -> QueueDsl.shutdown(queue, random.oneIn(3));
             case 22, 23, 24, 25, 26 -> settling(random, queue, ids(random, object, session, world));
             default -> QueueDsl.put(queue, values(random, world), timeout(random));

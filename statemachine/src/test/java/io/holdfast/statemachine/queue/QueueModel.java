@@ -30,12 +30,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Model of a queue: its commands, and the checks of its rows and answers. */
 final class QueueModel extends QueueState {
+    long idBeforeFirst;
+
     QueueModel(long id, Parameters parameters) {
         super(id, parameters);
     }
 
     @Override
+    public void nameDeleted(WorldModel world) {
+        world.usedItemId = Math.max(world.usedItemId, last);
+    }
+
+    @Override
     public void created(WorldModel world) {
+        idBeforeFirst = world.usedItemId;
+        last = idBeforeFirst;
         if (deadLetter() != 0) {
             world.retain(deadLetter());
         }

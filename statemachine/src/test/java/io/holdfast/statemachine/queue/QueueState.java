@@ -53,7 +53,7 @@ abstract class QueueState extends ObjectModel {
     private boolean condemned;
 
     State state = State.OPEN;
-    private long last;
+    long last;
     long contents;
     long deliveries;
     private final List<Left> left = new ArrayList<>();

@@ -97,6 +97,7 @@ final class ObjectLifecycle {
         ObjectModel bound = world.names.remove(name);
         if (bound != null) {
             bound.name = null;
+            bound.nameDeleted(world);
             settle(bound);
         }
         world.decided(bound != null);

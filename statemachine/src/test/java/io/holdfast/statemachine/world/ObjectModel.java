@@ -59,6 +59,9 @@ public abstract class ObjectModel {
     /** Called when the object was created. */
     public void created(WorldModel world) {}
 
+    /** Called when the name of the object is deleted. */
+    public void nameDeleted(WorldModel world) {}
+
     /** Called when a wait has ended without a grant. The waiter is not in the queue any more. */
     public void waitEnded(WorldModel world, ModelWait wait) {}
 

@@ -44,6 +44,9 @@ public final class WorldModel {
     final SessionEndModel ends = new SessionEndModel(this);
     final ReturnableModel returns = new ReturnableModel(this);
     final TokenModel tokens = new TokenModel();
+    /** Greatest id of an item of the queues whose names were deleted. */
+    public long usedItemId;
+
     OutcomeCheck reported;
     long term = 1;
     long now;
