@@ -3,6 +3,7 @@ package io.holdfast.server.admin;
 
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -108,9 +109,10 @@ public final class CallGuard implements ServerInterceptor {
 
     private Status check(ClientConnections.Origin origin, Login login, MethodDescriptor<?, ?> method) {
         String tooMany = origin.connection().loggedIn(login);
-        if (tooMany != null) {
-            return Status.RESOURCE_EXHAUSTED.withDescription(tooMany);
-        }
+        return tooMany != null ? Status.RESOURCE_EXHAUSTED.withDescription(tooMany) : checkRight(login, method);
+    }
+
+    private Status checkRight(Login login, MethodDescriptor<?, ?> method) {
         Policy policy = policies.get();
         String name = String.valueOf(method.getBareMethodName());
         if (FOR_USERS.contains(name) || policy.isAdmin(login.user())) {
@@ -127,10 +129,28 @@ public final class CallGuard implements ServerInterceptor {
         Context known = withLogin(context, login);
         String name = String.valueOf(call.getMethodDescriptor().getBareMethodName());
         if (FOR_USERS.contains(name) || NOT_AUDITED.contains(name)) {
-            return Contexts.interceptCall(known, call, headers, next);
+            return checkedAgain(call, login, Contexts.interceptCall(known, call, headers, next));
         }
         AuditedCall<Q, R> audited = new AuditedCall<>(call, audit, login);
-        return audited.observe(Contexts.interceptCall(known, audited, headers, next));
+        return audited.observe(checkedAgain(audited, login, Contexts.interceptCall(known, audited, headers, next)));
+    }
+
+    /** Checks a call again when its method begins. A caller could otherwise keep an open call for after a revocation. */
+    private <Q, R> ServerCall.Listener<Q> checkedAgain(
+            ServerCall<Q, R> call, Login login, ServerCall.Listener<Q> method) {
+        return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(method) {
+            @Override
+            public void onHalfClose() {
+                Status status = login.isValid(policies.get())
+                        ? checkRight(login, call.getMethodDescriptor())
+                        : Status.UNAUTHENTICATED.withDescription("The credentials of this call are no longer valid.");
+                if (status.isOk()) {
+                    super.onHalfClose();
+                } else {
+                    call.close(status, new Metadata());
+                }
+            }
+        };
     }
 
     private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Status status) {

@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -16,6 +18,8 @@ import io.grpc.stub.ClientCalls;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.AdminGrpc;
+import io.holdfast.protocol.v1.BackupChunk;
+import io.holdfast.protocol.v1.BackupRequest;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeleteObject;
 import io.holdfast.protocol.v1.GetAccessRequest;
@@ -44,6 +48,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -123,6 +128,37 @@ class AuthenticatedNodeTest {
                 () -> node.audit("refusals")
                         .contains(
                                 "\"user\":\"ann\",\"address\":\"127.0.0.1\",\"action\":\"Backup\",\"outcome\":\"refused\""));
+    }
+
+    @Test
+    void callThatEndsItsRequestAfterARevocation_isRefused() {
+        AccessChanged token = addToken("root", 60_000);
+        ManagedChannel channel = node.channel(login(token));
+        try {
+            CompletableFuture<Status> closed = new CompletableFuture<>();
+            ClientCall<BackupRequest, BackupChunk> call =
+                    channel.newCall(AdminGrpc.getBackupMethod(), CallOptions.DEFAULT);
+            call.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            closed.complete(status);
+                        }
+                    },
+                    new Metadata());
+            call.request(Integer.MAX_VALUE);
+            call.sendMessage(BackupRequest.getDefaultInstance());
+            assertThat(call(channel, AdminGrpc.getStatusMethod()))
+                    .as("a later call on the connection")
+                    .isEqualTo(Status.Code.OK);
+            node.change(AccessChange.newBuilder().setRevokeToken(token.getRevision()));
+
+            call.halfClose();
+
+            assertThat(closed.join().getDescription()).contains("no longer valid");
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @Test
