@@ -40,6 +40,9 @@ public final class ClusterVersions {
     /** Version from which a new queue continues above the item ids of deleted queues and of earlier clusters. */
     public static final int UNIQUE_ITEM_IDS = 6;
 
+    /** Version from which copied references, handles and dead-letter queues end with the grants that they rest on. */
+    public static final int REVOCABLE_SHARES = 6;
+
     /** Highest version that this release supports. */
     public static final int LATEST = QUOTAS;
 

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
-import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.protocol.ClusterVersions;
-import java.util.List;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.rows.MetaRow;
+import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Position;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.List;
 
 /** Converts the state of one cluster into the first state of a new cluster. */
 public final class RestoredState {
@@ -77,10 +77,14 @@ public final class RestoredState {
         while (!queues.isEmpty()) {
             for (View.Row<QueueRow> queue : queues) {
                 long last = Math.max(queue.row().getLastOrder(), id);
-                rows.upsert(Tables.QUEUES, queue.key(), queue.row().toBuilder().setLastOrder(last).build());
+                rows.upsert(
+                        Tables.QUEUES,
+                        queue.key(),
+                        queue.row().toBuilder().setLastOrder(last).build());
             }
             rows.commit();
-            queues = rows.scan(Tables.QUEUES, queues.get(queues.size() - 1).key().next(), end, CHUNK_ROWS);
+            queues =
+                    rows.scan(Tables.QUEUES, queues.get(queues.size() - 1).key().next(), end, CHUNK_ROWS);
         }
     }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
-import io.holdfast.protocol.ClusterVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.SessionSummary;
 import org.junit.jupiter.api.Test;
 

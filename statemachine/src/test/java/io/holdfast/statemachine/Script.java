@@ -332,8 +332,15 @@ public final class Script {
 
     private void line(String line) {
         int bar = line.lastIndexOf('|');
-        act(List.of(line.substring(0, bar).strip().split(" +")));
-        assertThat(reported()).as(line).isEqualTo(line.substring(bar + 1).strip());
+        assertThat(answer(line.substring(0, bar)))
+                .as(line)
+                .isEqualTo(line.substring(bar + 1).strip());
+    }
+
+    /** Applies a line without outcomes, and returns them. */
+    public String answer(String line) {
+        act(List.of(line.strip().split(" +")));
+        return reported();
     }
 
     private void act(List<String> words) {

@@ -3,15 +3,14 @@ package io.holdfast.statemachine.access;
 
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.rows.Basis;
+import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.ObjectRow;
+import io.holdfast.statemachine.rows.Share;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +20,12 @@ import org.jspecify.annotations.Nullable;
  * <p>The grants decide for an object with a name, and for one whose name was deleted. An anonymous object has the
  * rights of the objects that have stored it, and a session with a handle has all rights to it. Only the first container
  * passes on the right to manage, so a user cannot gain that right by storing the object in a container of its own.
- * A grant for the empty prefix covers anonymous objects too.
+ * A grant for the empty prefix covers anonymous objects too. Handles, and containers other than the homes of the
+ * object, count only while their {@link Bases} hold.
  */
 public record ObjectRights(Policy policy, View view, Caller caller) {
     /** Maximum number of containers that an object records. */
     private static final int CONTAINERS = 8;
-
-    /** Maximum number of objects that one check reads. It bounds the depth of nesting, too. */
-    private static final int SEARCHED = 64;
 
     /** Returns the name that decides the rights to an object; empty if it never had one. */
     public static String nameOf(ObjectRow row) {
@@ -36,53 +33,73 @@ public record ObjectRights(Policy policy, View view, Caller caller) {
     }
 
     /**
-     * Records that a container stores a reference to an anonymous object.
+     * Records that a container stores a reference to an object. Does nothing unless the object is anonymous.
      *
      * @param mayManage tests whether the caller may manage the object; if not, 0 takes the place of the first container
      */
-    public static void addContainer(ObjectRow.Builder row, long container, BooleanSupplier mayManage) {
-        if (!row.getName().isEmpty()
-                || !row.getFormerName().isEmpty()
-                || row.getContainersList().contains(container)) {
+    public static void addContainer(
+            long object, ObjectRow.Builder row, long container, Sharer sharer, BooleanSupplier mayManage) {
+        List<Basis> bases = row.getName().isEmpty() && row.getFormerName().isEmpty() ? sharer.share(object, row) : null;
+        if (bases == null) {
             return;
         }
         List<Long> containers = new ArrayList<>(row.getContainersList());
-        if (containers.isEmpty() && !mayManage.getAsBoolean()) {
-            containers.add(0L);
+        if (!containers.contains(container)) {
+            if (containers.isEmpty() && !mayManage.getAsBoolean()) {
+                containers.add(0L);
+            }
+            if (containers.size() == CONTAINERS) {
+                containers.remove(1);
+            }
+            containers.add(container);
         }
-        if (containers.size() == CONTAINERS) {
-            containers.remove(1);
+        List<Share> others = row.getSharesList().stream()
+                .filter(share -> share.getContainer() != container && containers.contains(share.getContainer()))
+                .toList();
+        row.clearContainers().addAllContainers(containers).clearShares().addAllShares(others);
+        if (!bases.isEmpty()) {
+            row.addShares(Share.newBuilder().setContainer(container).addAllBases(bases));
         }
-        row.clearContainers().addAllContainers(containers).addContainers(container);
+    }
+
+    /** Returns whether the object of the row has the rights of that container. */
+    static boolean passesRights(ObjectRow.Builder row, long container, Bases bases) {
+        return row.getContainersList().contains(container)
+                && bases.hold(Bases.ofContainer(row.getSharesList(), container));
     }
 
     /** Returns whether the caller has the right to an object. */
     public boolean allows(Right right, long object) {
-        if (policy.isAdmin(caller.user())) {
-            return true;
-        }
-        Deque<Long> open = new ArrayDeque<>(List.of(object));
-        Set<Long> seen = new TreeSet<>(open);
-        for (int read = 0; read < SEARCHED && !open.isEmpty(); read++) {
-            long id = open.remove();
-            ObjectRow row = row(id);
-            if (row == null) {
-                continue;
-            }
-            if (policy.allows(caller.user(), right, nameOf(row)) || (nameOf(row).isEmpty() && hasHandle(id))) {
-                return true;
-            }
-            row.getContainersList().stream()
-                    .limit(right == Right.RIGHT_MANAGE ? 1 : CONTAINERS)
-                    .filter(seen::add)
-                    .forEach(open::add);
-        }
-        return false;
+        return policy.isAdmin(caller.user()) || new RightsSearch(this, right, object).succeeds();
     }
 
-    private boolean hasHandle(long object) {
-        return policy.user(caller.user()) != null
-                && view.get(Tables.HANDLES, Tables.HANDLES.key(caller.session(), object)) != null;
+    /** Returns the bases of the caller's right to an object; null if it lacks the right. */
+    @Nullable
+    List<Basis> bases(Right right, long object) {
+        return new RightsSearch(this, right, object).bases();
+    }
+
+    /** Returns the handle of the caller's session; null if there is none, or if its user was removed. */
+    @Nullable
+    HandleRow handle(long object) {
+        return policy.user(caller.user()) == null
+                ? null
+                : view.get(Tables.HANDLES, Tables.HANDLES.key(caller.session(), object));
+    }
+
+    /**
+     * Returns the row for a new handle of the caller, which has created the object or taken it from a queue. Only the
+     * creator gets all rights without a basis, or a consumer after all containers were deleted.
+     */
+    public HandleRow newHandle(long object) {
+        ObjectRow row = row(object);
+        if (row == null || row.getContainersList().stream().allMatch(container -> row(container) == null)) {
+            return HandleRow.getDefaultInstance();
+        }
+        List<Basis> taken = bases(Right.RIGHT_WRITE, object);
+        return HandleRow.newBuilder()
+                .addAllBases(taken == null ? Bases.NEVER : new Bases(this).toStore(taken, List.of()))
+                .build();
     }
 
     /**

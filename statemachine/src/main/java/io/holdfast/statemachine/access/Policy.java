@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.Role;
 import io.holdfast.protocol.v1.Token;
 import io.holdfast.protocol.v1.User;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -111,6 +112,32 @@ public final class Policy {
             }
         }
         return false;
+    }
+
+    /** Returns the narrowest grant by which the user has the right to the name; null if there is none. */
+    @Nullable
+    Grant grantFor(long user, Right right, String name) {
+        Grant wanted = Grant.newBuilder().setRight(right).setName(name).build();
+        return grants(user).stream()
+                .filter(grant ->
+                        grant.getRight() == Right.RIGHT_ADMIN || (grant.getRight() == right && includes(grant, wanted)))
+                .max(Comparator.<Grant>comparingInt(grant -> grant.getName().length())
+                        .thenComparing(grant -> !grant.getPrefix()))
+                .map(grant -> grant.getRight() == right
+                        ? grant
+                        : ADMIN.toBuilder().setRight(right).build())
+                .orElse(null);
+    }
+
+    /** Returns whether the user has this grant, or a wider one. */
+    boolean has(long user, Grant wanted) {
+        return hasGrant(user, wanted.getRight(), grant -> includes(grant, wanted));
+    }
+
+    private static boolean includes(Grant wider, Grant wanted) {
+        return wider.getPrefix()
+                ? wanted.getName().startsWith(wider.getName())
+                : !wanted.getPrefix() && wanted.getName().equals(wider.getName());
     }
 
     /** Returns all grants of the user. */

@@ -12,13 +12,19 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.CommandCheck;
+import io.holdfast.statemachine.access.CommandSharer;
+import io.holdfast.statemachine.access.DeadLetterSharer;
 import io.holdfast.statemachine.access.InvalidChangeException;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.access.Requirement;
 import io.holdfast.statemachine.access.RulesEditor;
+import io.holdfast.statemachine.access.Sharer;
+import io.holdfast.statemachine.rows.Basis;
+import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.ParkedRow;
+import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.rows.RevocationRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Key;
@@ -46,6 +52,8 @@ public final class AccessControl {
 
     /** Object in which that command stores references; 0 between commands. */
     private long container;
+
+    private Sharer sharer = Sharer.UNCONDITIONAL;
 
     AccessControl(ApplyContext context) {
         this.context = context;
@@ -81,6 +89,7 @@ public final class AccessControl {
                     ? context.revision()
                     : Requirement.of(command).object();
         }
+        sharer = recordsBases() ? new CommandSharer(rights(from), command, container) : Sharer.UNCONDITIONAL;
         Refusal refusal = policy.isEnabled() ? new CommandCheck(rights(from)).refusal(command) : null;
         return refusal == null ? null : new CommandOutcome.Refused(refusal);
     }
@@ -88,6 +97,11 @@ public final class AccessControl {
     void end() {
         caller = null;
         container = 0;
+        sharer = Sharer.UNCONDITIONAL;
+    }
+
+    private boolean recordsBases() {
+        return policy.isEnabled() && context.version() >= ClusterVersions.REVOCABLE_SHARES;
     }
 
     /** Returns why the current command may not store a reference to the object; null if it may. */
@@ -102,19 +116,49 @@ public final class AccessControl {
         Caller from = caller;
         if (container != 0) {
             ObjectRights.addContainer(
-                    row, container, () -> from != null && rights(from).allows(Right.RIGHT_MANAGE, object.value()));
+                    object.value(),
+                    row,
+                    container,
+                    sharer,
+                    () -> from != null && rights(from).allows(Right.RIGHT_MANAGE, object.value()));
         }
     }
 
+    /** Returns the row for a new handle of a session. */
+    HandleRow newHandle(SessionId session, ObjectId object) {
+        return recordsBases() ? rights(session).newHandle(object.value()) : HandleRow.getDefaultInstance();
+    }
+
+    /** Returns the bases on which the current command connects a new queue to its dead-letter queue. */
+    public List<Basis> deadLetterBases(long deadLetter) {
+        return deadLetter != 0 && sharer instanceof CommandSharer command
+                ? command.ofDeadLetters(deadLetter)
+                : List.of();
+    }
+
+    /** Returns the sharer for dead letters that a session returns; null if they may not move. */
+    public @Nullable Sharer deadLetterSharer(SessionId consumer, ObjectId queue, QueueRow row) {
+        return recordsBases() ? DeadLetterSharer.of(rights(consumer), queue.value(), row) : Sharer.UNCONDITIONAL;
+    }
+
     /** Runs an action that stores references in another object than that of the current command. */
-    public void storeIn(ObjectId other, Runnable action) {
+    public void storeIn(ObjectId other, Sharer ofOther, Runnable action) {
         long before = container;
+        Sharer sharerBefore = sharer;
+        sharer = ofOther;
         container = context.version() >= ClusterVersions.ACCESS_CONTROL ? other.value() : 0;
         try {
             action.run();
         } finally {
             container = before;
+            sharer = sharerBefore;
         }
+    }
+
+    /** Returns the rights of a session, which may be ending. */
+    private ObjectRights rights(SessionId session) {
+        SessionRow row = context.rows().get(Tables.SESSIONS, Sessions.key(session));
+        return rights(new Caller(row == null ? 0 : row.getUser(), session.value()));
     }
 
     private ObjectRights rights(Caller from) {

@@ -16,7 +16,6 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
-import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.NameRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
@@ -125,7 +124,11 @@ public final class ObjectRegistry {
 
     /** Creates a handle to the object for the session. */
     void addHandle(SessionId session, ObjectId object) {
-        context.rows().insert(Tables.HANDLES, handle(session, object), HandleRow.getDefaultInstance());
+        context.rows()
+                .insert(
+                        Tables.HANDLES,
+                        handle(session, object),
+                        context.access().newHandle(session, object));
         context.sessions().count(session, handle(session, object), +1);
     }
 

@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.QueueReply;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.access.Sharer;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
@@ -25,6 +26,8 @@ import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,8 @@ final class QueueEditor {
     private final QueueDeliveries deliveries;
     private final QueueWaiters waits;
     private final List<Released> released;
+    /** Returns the sharer for dead letters; null if the rights do not let them move. */
+    private Supplier<@Nullable Sharer> deadLetters = () -> Sharer.UNCONDITIONAL;
 
     /**
      * Reference that the queue does not hold any more.
@@ -272,13 +277,23 @@ final class QueueEditor {
         row.setUnfinished(Math.max(0, row.getUnfinished() - items));
     }
 
+    /** Names the session whose items {@link #putBack} receives. */
+    void returnedBy(SessionId consumer) {
+        if (row.getDeadLetter() != 0) {
+            deadLetters = () -> context.access().deadLetterSharer(consumer, object, row.build());
+        }
+    }
+
     /**
      * Puts an item that was delivered or taken back at its former place, unless it has reached the limit of deliveries.
+     * A dead letter that may not move stays, so that it is not lost.
      */
     void putBack(long order, QueueItemRow item) {
         if (row.getState() == State.CLOSED) {
             drop(item);
-        } else if (row.getMaxDeliveries() > 0 && item.getDeliveries() >= row.getMaxDeliveries()) {
+        } else if (row.getMaxDeliveries() > 0
+                && item.getDeliveries() >= row.getMaxDeliveries()
+                && mayShareDeadLetters()) {
             if (context.version() >= ClusterVersions.DEAD_LETTER_COUNTS) {
                 row.setDeadLetters(row.getDeadLetters() + 1);
             }
@@ -288,6 +303,13 @@ final class QueueEditor {
             insert(order, item);
             context.references().moved(object, item.getValue());
         }
+    }
+
+    /** Checks the rights once for all items that return. */
+    private boolean mayShareDeadLetters() {
+        Sharer sharer = deadLetters.get();
+        deadLetters = () -> sharer;
+        return sharer != null;
     }
 
     private void drop(QueueItemRow item) {
@@ -306,7 +328,7 @@ final class QueueEditor {
         ObjectId id = new ObjectId(row.getDeadLetter());
         QueueEditor deadLetter = new QueueEditor(context, id, context.rows().require(Tables.QUEUES, key(id)), released);
         if (deadLetter.row.getState() != State.CLOSED) {
-            context.access().storeIn(id, () -> deadLetter.retain(value));
+            context.access().storeIn(id, Objects.requireNonNull(deadLetters.get()), () -> deadLetter.retain(value));
             deadLetter.append(List.of(value));
             deadLetter.waits.serve();
             deadLetter.write();

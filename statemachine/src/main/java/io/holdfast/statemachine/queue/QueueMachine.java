@@ -173,6 +173,7 @@ public final class QueueMachine implements KindMachine {
         if (refusal != null) {
             return refusal;
         }
+        queue.returnedBy(queue.context.session());
         queue.deliveries().giveBack(queue.context.session(), ids);
         return CommandOutcome.acknowledged();
     }
@@ -264,6 +265,7 @@ public final class QueueMachine implements KindMachine {
         if (queue.row.getCondemned()) {
             return true; // a sweep removes the deliveries
         }
+        queue.returnedBy(session);
         boolean all = queue.deliveries().giveBackAll(session);
         queue.settle();
         return all;
@@ -292,6 +294,7 @@ public final class QueueMachine implements KindMachine {
     @Override
     public void takeBack(ApplyContext context, ObjectId object, SessionId session, Reply reply) {
         QueueEditor queue = QueueEditor.require(context, object);
+        queue.returnedBy(session);
         List<QueueItem> items = reply.getQueue().getItems().getItemsList();
         if (reply.getReturnable().getDelivered()) {
             queue.deliveries().takeBack(session, items);
@@ -339,6 +342,7 @@ public final class QueueMachine implements KindMachine {
                                 .setMaxsize(Math.max(0, queue.getMaxsize()))
                                 .setMaxDeliveries(queue.getMaxDeliveries())
                                 .setDeadLetter(queue.getDeadLetter())
+                                .addAllDeadLetterBases(context.access().deadLetterBases(queue.getDeadLetter()))
                                 .setLastOrder(context.usedItemId())
                                 .setContents(context.revision())
                                 .setDeliveries(context.revision())

@@ -59,13 +59,13 @@ final class RareOperations {
         String parameters = "queue { maxsize: 9 max_deliveries: 1 dead_letter: " + dead + " }";
         String queue = "queue { object: " + open("rare/queue", parameters);
         done(queue + " put { " + "values { integer: 1 } ".repeat(6) + "timeout_nanos: 1 owner_tag: 1 } }");
-        done(queue + " get { max: 2 deliver: true timeout_nanos: 1 owner_tag: 1 } }");
-        done(queue + " ack { ids: 1 } }");
-        done(queue + " nack { ids: 2 } }");
+        long first = firstId(done(queue + " get { max: 2 deliver: true timeout_nanos: 1 owner_tag: 1 } }"));
+        done(queue + " ack { ids: " + first + " } }");
+        done(queue + " nack { ids: " + (first + 1) + " } }");
         done(queue + " get { max: 1 } }");
         done(queue + " task_done { count: 1 } }");
-        done(queue + " remove { value { integer: 1 } after: 4 } }");
-        done(queue + " remove_item { id: 4 } }");
+        done(queue + " remove { value { integer: 1 } after: " + (first + 3) + " } }");
+        done(queue + " remove_item { id: " + (first + 3) + " } }");
         done(queue + " clear {} }");
         done(queue + " join { timeout_nanos: 0 owner_tag: 1 } }");
         done(queue + " shutdown { immediate: true } }");
@@ -144,11 +144,34 @@ final class RareOperations {
                 "access { add_token { user: 'ann' ttl_millis: 1000 description: 'job' digest: 'd' now_millis: 1 } }");
         long lock = open("rare/lock", "lock { lock_delay_nanos: 1 }");
         log.request(0, "access { enable: true }"); // ends the waits of the world, whose sessions have no user
+        share(log.open(ann));
         loseRight(root, log.open(ann), lock);
         log.request(root, "access { revoke_token: " + token + " }");
         log.request(root, "access { remove_role: 'admins' }");
         log.request(root, "access { remove_user: 'ann' }");
         log.request(root, "access { enable: false }");
+    }
+
+    /** Passes an anonymous object through a dead-letter queue, so that rows of each sort get bases. */
+    private void share(long worker) {
+        long dead = opened(worker, "open { name: 'rare/failed' parameters { queue {} } }");
+        String parameters = "parameters { queue { max_deliveries: 1 dead_letter: " + dead + " } }";
+        String queue = "queue { object: " + opened(worker, "open { name: 'rare/shared' " + parameters + " }");
+        long shared = opened(worker, "create { parameters { dict {} } }");
+        done(worker, queue + " put { values { reference { object: " + shared + " } } } }");
+        done(worker, "drop { object: " + shared + " }");
+        done(
+                worker,
+                queue + " nack { ids: " + firstId(done(worker, queue + " get { max: 1 deliver: true } }")) + " } }");
+        done(worker, "queue { object: " + dead + " get { max: 1 } }");
+    }
+
+    private static long firstId(Reply taken) {
+        return taken.getQueue().getItems().getItems(0).getId();
+    }
+
+    private long opened(long by, String command) {
+        return done(by, command).getOpened().getObject();
     }
 
     /** Lets a session wait many times, so that the revocation of its right takes several entries. */
@@ -178,7 +201,11 @@ final class RareOperations {
     }
 
     private Reply done(String command) {
-        Outcome outcome = log.send(session, command);
+        return done(session, command);
+    }
+
+    private Reply done(long by, String command) {
+        Outcome outcome = log.send(by, command);
         assertThat(outcome.hasDone()).as("%s: %s", command, outcome).isTrue();
         return outcome.getDone();
     }
