@@ -11,6 +11,8 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.OtherClusterException;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.queue.Delivery;
+import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.BackupChunk;
@@ -38,6 +40,7 @@ class RestoreIT {
     private long countAfterBackup;
     private long lastCount;
     private long lastToken;
+    private long lastItemId;
 
     @Test
     void restoredAndRecoveredClusters_haveTheObjects_andRepeatNoToken() throws Exception {
@@ -65,10 +68,21 @@ class RestoreIT {
             assertThat(operator.run("backup " + backup)).doesNotContain("from " + cluster.leader());
             countAfterBackup = ledger.count() + 1;
             ledger.awaitProgress("backup");
+            lastItemId = nextItemId(client);
             assertThat(operator.run("backup verify " + backup))
                     .contains(cluster.status(cluster.leader()).getClusterId());
         }
         lastToken = ledger.token();
+    }
+
+    /** Passes an item through a queue that the backup does not have, and returns its id. */
+    private static long nextItemId(HoldfastClient client) throws InterruptedException {
+        SharedQueue<String> queue = client.queue("later", String.class);
+        queue.put("item");
+        try (Delivery<String> delivery = queue.receive()) {
+            delivery.ack();
+            return delivery.id();
+        }
     }
 
     private void fill(HoldfastClient client) throws InterruptedException {
@@ -142,6 +156,9 @@ class RestoreIT {
         try (HoldfastClient client = HoldfastClient.connect(cluster.addresses());
                 LockHandle held = client.lock("held").tryAcquire(Duration.ZERO)) {
             assertThat(held.token()).isGreaterThan(lastToken);
+            long itemId = nextItemId(client);
+            assertThat(itemId).isGreaterThan(lastItemId);
+            lastItemId = itemId;
             assertThat(client.dict("large", Integer.class, byte[].class).copy()).containsExactlyEntriesOf(large);
             assertThat(client.queue("jobs", String.class).toArray()).containsExactly("first", "second");
             assertThat(((SharedList<?>) client.namespace("root").get("list")).toArray())
