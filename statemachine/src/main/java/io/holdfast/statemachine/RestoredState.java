@@ -31,8 +31,8 @@ public final class RestoredState {
     private RestoredState() {}
 
     /**
-     * Finishes the work of committed entries, moves the revision, the ids of new items and the index ahead, and lets all
-     * sessions expire. Log time does not advance. No other kernel may use the store meanwhile.
+     * Finishes the work of committed entries, moves the revision, the ids of new items and the index ahead, and lets
+     * all sessions expire. Log time does not advance. No other kernel may use the store meanwhile.
      *
      * @param revision number above all revisions, item ids and indexes that the old cluster has reached, also after
      *     this state

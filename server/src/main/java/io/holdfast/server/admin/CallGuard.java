@@ -135,7 +135,7 @@ public final class CallGuard implements ServerInterceptor {
         return audited.observe(checkedAgain(audited, login, Contexts.interceptCall(known, audited, headers, next)));
     }
 
-    /** Checks a call again when its method begins. A caller could otherwise keep an open call for after a revocation. */
+    /** Checks a call again when its method begins, because the caller can delay that until after a revocation. */
     private <Q, R> ServerCall.Listener<Q> checkedAgain(
             ServerCall<Q, R> call, Login login, ServerCall.Listener<Q> method) {
         return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(method) {

@@ -77,8 +77,8 @@ final class Bases {
     }
 
     /**
-     * Returns the list to store for these bases. It has the grants of their origins itself, because those objects may be
-     * deleted. Too many grants never hold, because leaving one out would hide its revocation.
+     * Returns the list to store for these bases. It has the grants of their origins itself, because those objects may
+     * be deleted. Too many grants never hold, because leaving one out would hide its revocation.
      */
     List<Basis> toStore(List<Basis> first, List<Basis> second) {
         List<Basis> both = Stream.concat(first.stream(), second.stream()).toList();

@@ -126,6 +126,7 @@ final class QueueDeliveries {
 
     /** Puts the items back. */
     void giveBack(SessionId session, List<Long> orders) {
+        queue.returnedBy(session);
         List<QueueItemRow> items = remove(session, orders);
         for (int i = 0; i < items.size(); i++) {
             queue.putBack(orders.get(i), items.get(i));

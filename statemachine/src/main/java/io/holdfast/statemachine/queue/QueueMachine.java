@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
-import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -173,7 +172,6 @@ public final class QueueMachine implements KindMachine {
         if (refusal != null) {
             return refusal;
         }
-        queue.returnedBy(queue.context.session());
         queue.deliveries().giveBack(queue.context.session(), ids);
         return CommandOutcome.acknowledged();
     }
@@ -352,9 +350,7 @@ public final class QueueMachine implements KindMachine {
 
     @Override
     public void nameDeleted(ApplyContext context, ObjectId object) {
-        if (context.version() >= ClusterVersions.UNIQUE_ITEM_IDS) {
-            context.useItemId(QueueEditor.require(context, object).row.getLastOrder());
-        }
+        QueueTeardown.reserveIds(context, object);
     }
 
     @Override

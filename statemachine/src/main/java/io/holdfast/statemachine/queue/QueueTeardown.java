@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.QueueInspection.State;
@@ -34,6 +35,13 @@ final class QueueTeardown {
         this.object = object;
         this.queue = context.rows().require(Tables.QUEUES, QueueEditor.key(object));
         this.lastOrder = queue.getLastOrder();
+    }
+
+    /** Keeps the ids of the queue's items from the next queue with its name. */
+    static void reserveIds(ApplyContext context, ObjectId object) {
+        if (context.version() >= ClusterVersions.UNIQUE_ITEM_IDS) {
+            context.useItemId(new QueueTeardown(context, object).lastOrder);
+        }
     }
 
     /** Removes the queue with its contents, and returns whether it may have waiters. */
