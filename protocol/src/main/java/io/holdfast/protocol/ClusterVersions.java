@@ -43,6 +43,9 @@ public final class ClusterVersions {
     /** Version from which copied references, handles and dead-letter queues end with the grants that they rest on. */
     public static final int REVOCABLE_SHARES = 6;
 
+    /** Version from which values can have {@link Fingerprints}. */
+    public static final int FINGERPRINTS = 6;
+
     /** Highest version that this release supports. */
     public static final int LATEST = QUOTAS;
 

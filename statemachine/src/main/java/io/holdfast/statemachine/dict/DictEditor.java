@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.dict;
 
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.MapEntry;
@@ -55,7 +56,11 @@ final class DictEditor {
     /** Returns the entry of the key; null if there is none. */
     @Nullable
     DictEntryRow find(Value key) {
-        return context.rows().get(Tables.DICT_ENTRIES, entryKey(key));
+        return context.rows().get(Tables.DICT_ENTRIES, entryKey(stored(key)));
+    }
+
+    private Value stored(Value key) {
+        return DictKeys.stored(context.rows(), dict.getContents(), key);
     }
 
     /**
@@ -64,12 +69,14 @@ final class DictEditor {
      * @param ttl time to live in nanoseconds; 0 for an entry that does not expire
      * @param previous the result of {@link #find}
      */
-    void put(Value key, Value value, long ttl, @Nullable DictEntryRow previous) {
+    void put(Value given, Value value, long ttl, @Nullable DictEntryRow previous) {
+        Value key = stored(given);
         context.references().retainAll(value);
         DictEntryRow entry = DictEntryRow.newBuilder()
                 .setOrder(previous == null ? dict.getLastOrder() + 1 : previous.getOrder())
                 .setValue(value)
                 .setDeadline(ttl == 0 ? 0 : context.timers().deadlineIn(ttl))
+                .setKeyFingerprint(previous == null ? key.getFingerprint() : previous.getKeyFingerprint())
                 .build();
         if (previous == null) {
             append(key, entry);
@@ -85,6 +92,13 @@ final class DictEditor {
 
     private void append(Value key, DictEntryRow entry) {
         context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), entry); // the caller has searched for it
+        if (Fingerprints.isIn(key)) {
+            context.rows()
+                    .insert(
+                            Tables.DICT_ENTRIES,
+                            DictKeys.alias(dict.getContents(), key.getFingerprint()),
+                            DictEntryRow.newBuilder().setValue(key).build());
+        }
         context.rows()
                 .upsert( // the order is new
                         Tables.DICT_ORDER,
@@ -99,7 +113,11 @@ final class DictEditor {
 
     /** Removes an entry that {@link #find} has returned. */
     void remove(Value key, DictEntryRow previous) {
-        context.rows().delete(new View.Row<>(entryKey(key), previous));
+        context.rows().delete(new View.Row<>(entryKey(stored(key)), previous));
+        if (!previous.getKeyFingerprint().isEmpty()) {
+            context.rows()
+                    .delete(Tables.DICT_ENTRIES, DictKeys.alias(dict.getContents(), previous.getKeyFingerprint()));
+        }
         context.rows().deleteUnread(Tables.DICT_ORDER, Tables.DICT_ORDER.key(dict.getContents(), previous.getOrder()));
         removeExpiry(previous);
         releaseLater(previous);
@@ -268,11 +286,7 @@ final class DictEditor {
     }
 
     private Key entryKey(Value key) {
-        return entryKey(dict.getContents(), key);
-    }
-
-    private static Key entryKey(long contents, Value key) {
-        return Tables.DICT_ENTRIES.key(contents, ValueRules.keyBytes(key));
+        return DictKeys.entry(dict.getContents(), key);
     }
 
     private static Key expiryKey(long contents, DictEntryRow entry) {

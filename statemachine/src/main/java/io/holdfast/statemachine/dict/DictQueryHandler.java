@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.DictAnswer;
@@ -80,7 +81,7 @@ final class DictQueryHandler {
             List<View.Row<DictOrderRow>> rows = view.scan(Tables.DICT_ORDER, from, end, wanted, Limits.KEY_BYTES);
             for (View.Row<DictOrderRow> row : rows) {
                 MapEntry entry = entry(view, dict, row.row().getKey());
-                entries.addEntries(entry);
+                add(entries, entry);
                 after = row.key().number(1);
                 bytes += ValueWeight.read(entry.getKey()) + ValueWeight.read(entry.getValue());
                 if (bytes >= Limits.PAGE_BYTES) {
@@ -95,12 +96,22 @@ final class DictQueryHandler {
         return answer(DictAnswer.newBuilder().setEntries(entries.setNext(after)));
     }
 
+    private static void add(DictEntries.Builder page, MapEntry entry) {
+        Value value = entry.getValue();
+        if (Fingerprints.isIn(value)) {
+            page.putFingerprints(page.getEntriesCount(), value.getFingerprint())
+                    .addEntries(entry.toBuilder().setValue(Fingerprints.without(value)));
+        } else {
+            page.addEntries(entry);
+        }
+    }
+
     private static long bytes(List<View.Row<DictOrderRow>> rows) {
         return rows.stream().mapToLong(row -> row.row().getSerializedSize()).sum();
     }
 
     private static MapEntry entry(View view, DictRow dict, Value key) {
-        Key entry = Tables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key));
+        Key entry = DictKeys.entry(dict.getContents(), key);
         return MapEntry.newBuilder()
                 .setKey(key)
                 .setValue(view.require(Tables.DICT_ENTRIES, entry).getValue())
@@ -108,7 +119,8 @@ final class DictQueryHandler {
     }
 
     private static @Nullable DictEntryRow find(View view, DictRow dict, Value key) {
-        return view.get(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key)));
+        Value stored = DictKeys.stored(view, dict.getContents(), key);
+        return view.get(Tables.DICT_ENTRIES, DictKeys.entry(dict.getContents(), stored));
     }
 
     private static Answer.@Nullable Builder refusal(Value key) {

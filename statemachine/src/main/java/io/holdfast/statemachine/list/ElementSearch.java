@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.list;
 
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.list.ListNodes.Leaf;
@@ -22,7 +23,7 @@ final class ElementSearch {
         this.context = context;
         this.target = target;
         this.canonical = ValueRules.canonical(target);
-        this.bytes = target.getSerializedSize();
+        this.bytes = Fingerprints.sizeWithout(target);
     }
 
     /**
@@ -39,11 +40,14 @@ final class ElementSearch {
 
     /** Returns the same as {@link ValueRules#equal}. */
     private boolean isEqual(Value element) {
-        if (element.getKindCase() != target.getKindCase() || element.getSerializedSize() != bytes) {
-            return false; // equal values have equal sizes
+        if (Fingerprints.match(element, target)) {
+            return true;
+        }
+        if (element.getKindCase() != target.getKindCase() || Fingerprints.sizeWithout(element) != bytes) {
+            return false; // equal contents have equal sizes
         }
         if (!element.hasList() && !element.hasMap()) {
-            return element.equals(target);
+            return Fingerprints.without(element).equals(canonical);
         }
         context.rows().spend(1 + bytes / BYTES_PER_UNIT);
         return element.equals(target) || ValueRules.canonical(element).equals(canonical);

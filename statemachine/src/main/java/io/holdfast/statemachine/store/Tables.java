@@ -112,7 +112,7 @@ public final class Tables {
     public static final Table<ValueRow> VALUES = table(22, "VALUES", ValueRow.parser());
     /** Dicts: {@code object -> DictRow}. */
     public static final Table<DictRow> DICTS = table(23, "DICTS", DictRow.parser());
-    /** Entries of dicts by key: {@code contents | key -> DictEntryRow}. */
+    /** Entries of dicts by key: {@code contents | key -> DictEntryRow}. See {@code DictKeys} for aliases. */
     public static final Table<DictEntryRow> DICT_ENTRIES = table(24, "DICT_ENTRIES", DictEntryRow.parser());
     /** Keys of dicts in insertion order: {@code contents | order -> DictOrderRow}. */
     public static final Table<DictOrderRow> DICT_ORDER = table(25, "DICT_ORDER", DictOrderRow.parser());

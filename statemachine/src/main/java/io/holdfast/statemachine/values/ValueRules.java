@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.values;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.ListValue;
@@ -47,11 +48,22 @@ public final class ValueRules {
                 problem = "its lists and maps are nested deeper than " + Limits.VALUE_DEPTH + " levels";
                 return value;
             }
+            if (Fingerprints.isIn(value) && !mayHaveFingerprint(value, depthLeft)) {
+                problem = "a fingerprint must have " + Fingerprints.BYTES
+                        + " bytes, and belong to the outermost list, map or opaque value";
+                return value;
+            }
             if (isContainer(value)) {
                 return value.hasList() ? list(value, depthLeft - 1, isInKey) : map(value, depthLeft - 1, isInKey);
             }
             problem = scalarProblem(value);
             return value;
+        }
+
+        private static boolean mayHaveFingerprint(Value value, int depthLeft) {
+            return depthLeft == Limits.VALUE_DEPTH
+                    && value.getFingerprint().size() == Fingerprints.BYTES
+                    && (isContainer(value) || value.hasOpaque());
         }
 
         Value key(Value key, int depthLeft) {
@@ -92,21 +104,22 @@ public final class ValueRules {
 
     private ValueRules() {}
 
-    /** Returns whether both values have the same type and the same content. */
+    /** Returns whether both values have the same type and the same content, or the same fingerprint. */
     public static boolean equal(Value a, Value b) {
-        if (a.equals(b)) {
+        if (Fingerprints.match(a, b) || a.equals(b)) {
             return true;
         }
         return a.getKindCase() == b.getKindCase()
-                && isContainer(a)
-                && a.getSerializedSize() == b.getSerializedSize() // equal values have equal sizes
+                && Fingerprints.sizeWithout(a) == Fingerprints.sizeWithout(b) // equal contents have equal sizes
                 && canonical(a).equals(canonical(b));
     }
 
     /**
-     * Returns the canonical form of the value, in which the entries of maps are sorted. Equal values have the same one.
+     * Returns the canonical form of the value, in which the entries of maps are sorted. It has no fingerprint. Values
+     * with equal contents have the same one.
      */
-    public static Value canonical(Value value) {
+    public static Value canonical(Value given) {
+        Value value = Fingerprints.without(given);
         return switch (value.getKindCase()) {
             case LIST -> {
                 ListValue.Builder list = ListValue.newBuilder();
@@ -132,7 +145,7 @@ public final class ValueRules {
         return map.toBuilder().setMap(sorted).build();
     }
 
-    /** Returns the bytes of a key. They are equal for equal keys only. */
+    /** Returns the bytes of a key. They are equal for keys with equal contents only. */
     public static byte[] keyBytes(Value key) {
         return canonical(key).toByteArray();
     }

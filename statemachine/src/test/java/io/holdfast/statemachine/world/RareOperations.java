@@ -20,6 +20,7 @@ final class RareOperations {
 
     void append() {
         values();
+        fingerprints();
         arrays();
         queue();
         waits();
@@ -39,6 +40,15 @@ final class RareOperations {
         done(put + "{ list { " + all + " } } } }");
         done(put + "{ text: '" + "large ".repeat(3_000) + "' } } }");
         done(put + "{ integer: 0 } } }"); // its outcome has the large value
+    }
+
+    private void fingerprints() {
+        String dict = "dict { object: " + open("rare/fingerprints", "dict {}");
+        String key = "key { fingerprint: '0123456789abcdef' list { elements { integer: %d } } }";
+        String value = "{ fingerprint: 'fedcba9876543210' opaque { codec: 'codec' payload: '%s' } }";
+        done(dict + " put { " + key.formatted(1) + " value " + value.formatted("ab") + " } }");
+        done(dict + " remove { " + key.formatted(2) + " expected " + value.formatted("ba") + " } }");
+        done(dict + " put { " + key.formatted(2) + " value " + value.formatted("ba") + " } }");
     }
 
     private void arrays() {
