@@ -20,14 +20,10 @@ record BulkWrites<K, V>(CommandExecutor executor, DictRequests requests, EntryCo
      */
     TypedCommand<@Nullable Void> update(Map<? extends K, ? extends V> map) {
         List<MapEntry> entries = new ArrayList<>();
-        long bytes = 0;
         for (Map.Entry<? extends K, ? extends V> each : map.entrySet()) {
-            MapEntry entry = codec.entry(each);
-            entries.add(entry);
-            bytes += entry.getSerializedSize();
+            entries.add(codec.entry(each));
         }
-        executor.limits().checkUpdate(entries.size(), bytes);
-        return requests.update(entries);
+        return requests.update(executor.limits().checkedUpdate(entries));
     }
 
     /** Puts all entries with few commands. It encodes the entries of a command while the previous one is in flight. */

@@ -53,9 +53,7 @@ record ElementCodec<E extends @Nullable Object>(ContentCodec<E> elements, Comman
      */
     List<Value> encodeForOne(Collection<? extends E> all) {
         List<Value> encoded = encode(all);
-        long bytes = encoded.stream().mapToLong(Value::getSerializedSize).sum();
-        executor.limits().checkBulk(encoded.size(), bytes);
-        return encoded;
+        return executor.limits().checkedBulk(encoded, Value::getSerializedSize);
     }
 
     /** Splits values into as few parts as possible that fit into one command each. */

@@ -25,13 +25,7 @@ record BulkPuts<E>(CommandExecutor executor, QueueRequests requests, ContentCode
      * @throws IllegalArgumentException if there are too many items or bytes
      */
     List<Value> forOne(Collection<? extends E> items) {
-        List<Value> values = encoded(items);
-        long bytes = 0;
-        for (Value value : values) {
-            bytes += bytesOf(value);
-        }
-        executor.limits().checkBulk(values.size(), bytes);
-        return values;
+        return executor.limits().checkedBulk(encoded(items), BulkPuts::bytesOf);
     }
 
     /**
@@ -42,8 +36,7 @@ record BulkPuts<E>(CommandExecutor executor, QueueRequests requests, ContentCode
     List<Value> single(E item) {
         SessionLimits limits = executor.limits();
         Value value = encoded(item, limits);
-        limits.checkBulk(1, bytesOf(value));
-        return List.of(value);
+        return limits.checkedBulk(List.of(value), BulkPuts::bytesOf);
     }
 
     private List<Value> encoded(Collection<? extends E> items) {

@@ -6,13 +6,19 @@ import static io.holdfast.protocol.Limits.FRAME_BYTES;
 import static io.holdfast.protocol.Limits.UPDATE_ENTRIES;
 
 import io.holdfast.client.internal.codec.WireValues;
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Cells;
+import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.Welcome;
+import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Limits that the cluster has sent when the session was opened. The client refuses requests that exceed them. */
-public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes, int maxFrameBytes) {
+public record SessionLimits(
+        int maxInFlight, int maxValueBytes, int maxKeyBytes, int maxFrameBytes, int clusterVersion) {
 
     /**
      * Limits of a session that is not open yet. They refuse nothing. The sender checks the size of a request when the
@@ -37,12 +43,18 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
 
     private static final int GOOD_PARTS = 65_536;
 
+    /** Creates the limits of a cluster of the first version. */
+    SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes, int maxFrameBytes) {
+        this(maxInFlight, maxValueBytes, maxKeyBytes, maxFrameBytes, ClusterVersions.FIRST);
+    }
+
     static SessionLimits of(Welcome welcome) {
         return new SessionLimits(
                 Math.max(1, welcome.getMaxInFlight()),
                 boundOf(welcome.getMaxValueBytes()),
                 boundOf(welcome.getMaxKeyBytes()),
-                boundOf(welcome.getMaxFrameBytes()));
+                boundOf(welcome.getMaxFrameBytes()),
+                welcome.getClusterVersion());
     }
 
     /** Returns the limit, or {@link Integer#MAX_VALUE} if it is 0 or does not fit into an int. */
@@ -73,13 +85,12 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
     }
 
     /**
-     * Returns the value itself.
+     * Returns the value, without a fingerprint that the cluster would not accept.
      *
      * @throws IllegalArgumentException if the value exceeds the limit
      */
     public Value checkedValue(Value value) {
-        check(value, maxValueBytes, "value", "limits.value-bytes");
-        return value;
+        return checked(value, maxValueBytes, "value", "limits.value-bytes");
     }
 
     /**
@@ -93,7 +104,7 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
     }
 
     /**
-     * Returns the key itself.
+     * Returns the key, without a fingerprint that the cluster would not accept.
      *
      * @throws IllegalArgumentException if the key exceeds the limit, or contains a value that a key must not contain
      */
@@ -103,8 +114,7 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
                     + "For records, enums, Instants and UUIDs, use a typed codec: client.dict(name, "
                     + "client.codec(UUID.class), …).");
         }
-        check(key, maxKeyBytes, "key", "for a key");
-        return key;
+        return checked(key, maxKeyBytes, "key", "for a key");
     }
 
     /**
@@ -138,6 +148,33 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
         }
     }
 
+    /** Returns the values after {@link #checkBulk}. They lose their fingerprints if they fit only without them. */
+    public List<Value> checkedBulk(List<Value> values, ToLongFunction<Value> bytes) {
+        List<Value> sent = values.stream().mapToLong(bytes).sum() <= maxBulkBytes()
+                ? values
+                : values.stream().map(Fingerprints::without).toList();
+        checkBulk(sent.size(), sent.stream().mapToLong(bytes).sum());
+        return sent;
+    }
+
+    /** Returns the entries after {@link #checkUpdate}. They lose their fingerprints if they fit only without them. */
+    public List<MapEntry> checkedUpdate(List<MapEntry> entries) {
+        List<MapEntry> sent = bytesOf(entries) <= maxBulkBytes()
+                ? entries
+                : entries.stream()
+                        .map(entry -> MapEntry.newBuilder()
+                                .setKey(Fingerprints.without(entry.getKey()))
+                                .setValue(Fingerprints.without(entry.getValue()))
+                                .build())
+                        .toList();
+        checkUpdate(sent.size(), bytesOf(sent));
+        return sent;
+    }
+
+    private static long bytesOf(List<MapEntry> entries) {
+        return entries.stream().mapToLong(MapEntry::getSerializedSize).sum();
+    }
+
     /** Returns whether one command of a split operation should write these entries of a dict; see {@link #fitsBulk}. */
     public boolean fitsUpdate(int entries, long bytes) {
         return entries <= GOOD_ENTRIES && fitsBulk(entries, bytes);
@@ -168,9 +205,11 @@ public record SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes,
         return frameBytes - frameBytes / 16;
     }
 
-    private static void check(Value value, int bound, String what, String by) {
+    private Value checked(Value value, int bound, String what, String by) {
         WireValues.notTooDeep(value, what);
-        checkSize(value.getSerializedSize(), bound, what, by);
+        checkSize(Fingerprints.sizeWithout(value), bound, what, by);
+        boolean isAccepted = clusterVersion >= ClusterVersions.FINGERPRINTS && value.getSerializedSize() <= bound;
+        return isAccepted ? value : Fingerprints.without(value);
     }
 
     private static void checkSize(int size, int bound, String what, String by) {

@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.client.internal.codec.WireValues;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Cells;
 import io.holdfast.protocol.v1.ListValue;
+import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +27,36 @@ class SessionLimitsTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("101 bytes")
                 .hasMessageContaining("limits.value-bytes");
+    }
+
+    private static Value fingerprinted(Value value) {
+        return value.toBuilder()
+                .setFingerprint(ByteString.copyFrom(new byte[16]))
+                .build();
+    }
+
+    @Test
+    void fingerprint_isSentOnlyToAClusterThatKnowsIt_andNarrowsNoLimit() {
+        SessionLimits current = new SessionLimits(1, 100, 100, 1_600, ClusterVersions.FINGERPRINTS);
+        SessionLimits former = new SessionLimits(1, 100, 100, 1_600, ClusterVersions.FINGERPRINTS - 1);
+        Value small = WireValues.text("x".repeat(80));
+        Value large = WireValues.text("x".repeat(81));
+        Value marked = fingerprinted(small);
+
+        assertThat(List.of(current.checkedValue(marked), current.checkedKey(marked)))
+                .containsOnly(marked);
+        assertThat(List.of(former.checkedValue(marked), former.checkedKey(marked)))
+                .containsOnly(small);
+        assertThat(current.checkedValue(fingerprinted(large))).isEqualTo(large);
+        assertThat(current.checkedBulk(nCopies(15, marked), Value::getSerializedSize))
+                .containsOnly(marked);
+        assertThat(current.checkedBulk(nCopies(16, marked), Value::getSerializedSize))
+                .containsOnly(small);
+        MapEntry entry = MapEntry.newBuilder().setKey(marked).setValue(marked).build();
+        assertThat(current.checkedUpdate(nCopies(7, entry))).containsOnly(entry);
+        assertThat(current.checkedUpdate(nCopies(8, entry)))
+                .containsOnly(
+                        MapEntry.newBuilder().setKey(small).setValue(small).build());
     }
 
     @Test
