@@ -207,8 +207,8 @@ public final class HoldfastClientBuilder {
      * <p>The executor may be slow, block, or run tasks in the submitting thread; this does not affect the session. If
      * it rejects a task, the future fails with {@link io.holdfast.client.errors.CallbackRejectedException} on a thread
      * of the client, and the client releases locks and permits that the call has acquired. Two kinds of tasks must not
-     * be lost, so the client then runs them itself: calls of listeners, and the completion of futures of queues,
-     * deliveries and waits for conditions.
+     * be lost, so the client then runs them itself: calls of listeners, and the completion of futures of queues and
+     * deliveries.
      */
     public HoldfastClientBuilder callbackExecutor(Executor executor) {
         this.callbackExecutor = Objects.requireNonNull(executor, "callbackExecutor");

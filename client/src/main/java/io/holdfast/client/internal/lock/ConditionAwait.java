@@ -144,6 +144,18 @@ final class ConditionAwait {
         });
     }
 
+    /**
+     * Handles an error in the caller's thread. A stack overflow is provoked before the wait is sent. After any other
+     * error, the wait may have released the lock.
+     */
+    void broken(Error e) {
+        if (e instanceof StackOverflowError) {
+            keepLock();
+        } else {
+            giveUp(e);
+        }
+    }
+
     /** Returns whether the cluster reports this failure both before and after a wait has released the lock. */
     private boolean leavesLockUnknown(RuntimeException e) {
         return holding != null && (e instanceof ObjectDeletedException || e instanceof ServerFaultException);
@@ -158,7 +170,7 @@ final class ConditionAwait {
         return refused(e);
     }
 
-    private void settle(boolean isHeld, RuntimeException failure) {
+    private void settle(boolean isHeld, Throwable failure) {
         LockHold held = holding;
         if (isHeld) {
             keepLock();
@@ -169,13 +181,13 @@ final class ConditionAwait {
     }
 
     /** Ends a hold whose state the cluster does not report. The release has no effect if the wait has begun. */
-    private void giveUp(RuntimeException failure) {
+    private void giveUp(Throwable failure) {
         settle(false, failure);
         abandon();
     }
 
     /** Marks the lock as held again, because the wait did not begin. */
-    void keepLock() {
+    private void keepLock() {
         LockHold held = holding;
         if (held != null) {
             held.resume();

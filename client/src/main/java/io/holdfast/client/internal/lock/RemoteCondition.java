@@ -90,7 +90,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         } catch (RuntimeException e) {
             throw waiting.failed(e);
         } catch (Error e) {
-            waiting.keepLock();
+            waiting.broken(e);
             throw e;
         }
     }
@@ -111,7 +111,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         } catch (RuntimeException e) {
             throw waiting.failed(e);
         } catch (Error e) {
-            waiting.keepLock();
+            waiting.broken(e);
             throw e;
         }
         if (how == How.CANCELLED) {
@@ -166,7 +166,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         } catch (IllegalMonitorStateException e) {
             return CompletableFuture.failedFuture(e);
         } catch (Error e) {
-            waiting.keepLock();
+            waiting.broken(e);
             throw e;
         }
         CompletableFuture<T> result = new CompletableFuture<>();
