@@ -3,9 +3,11 @@ package io.holdfast.client;
 
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.codec.EncodedValue;
+import io.holdfast.client.codec.OpaqueFormat;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.internal.codec.CollectionCodecs;
 import io.holdfast.client.internal.codec.DynamicCodec;
+import io.holdfast.client.internal.codec.FormatCodec;
 import io.holdfast.client.internal.codec.MappedCodec;
 import io.holdfast.client.internal.codec.OpaqueCodec;
 import io.holdfast.client.internal.codec.ValueCodec;
@@ -64,6 +66,16 @@ public final class Codecs {
      */
     public static <T> Codec<T> opaque(String name, Function<T, byte[]> write, Function<byte[], T> read) {
         return new OpaqueCodec<>(name, write, read);
+    }
+
+    /**
+     * Returns a codec that encodes the values of one class as opaque bytes, which can differ for equal values.
+     *
+     * @param name identifies the class in all clients; it should not be a Java class name
+     * @throws IllegalArgumentException if the name is empty
+     */
+    public static <T> Codec<T> opaque(String name, OpaqueFormat<T> format) {
+        return new FormatCodec<>(name, format);
     }
 
     /** Returns a codec for lists. Decoded lists are unmodifiable. */

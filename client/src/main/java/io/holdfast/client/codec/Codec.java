@@ -58,12 +58,11 @@ import org.jspecify.annotations.Nullable;
  * {@link StandardCodec}. A type argument that is a class of lists or maps, such as ArrayList, returns as an equal List
  * or Map of another class, so declare the interface. A component of the type Optional that is null returns empty.
  *
- * <p><b>Order of maps.</b> A map is encoded in its order of iteration. The cluster ignores this order when it compares
- * maps, but it compares opaque values by their bytes, and the bytes of its elements decide the order of a set. So equal
- * maps in another order make values differ if they are within an opaque value, such as a record of the standard codec,
- * and can do so if they are within an element of a set. Methods such as {@code indexOf}, {@code remove} and {@code
- * compareAndSet} then do not find an equal value. Use a typed codec for such records, or maps with a fixed order, such
- * as a TreeMap.
+ * <p><b>Order of maps.</b> A map is encoded in its order of iteration, and returns in that order. The order has no
+ * effect on the equality of {@link EncodedValue}s, or on methods such as {@code indexOf} and {@code compareAndSet}. If
+ * a map is within an opaque value, such as a record of the standard codec, or within an element of a set, the cluster
+ * compares by a fingerprint that the client adds. That needs cluster version 6 at the time when the client connects. A
+ * value that was stored without a fingerprint is found only with such maps in the same order.
  *
  * <p>Codecs are immutable and safe for use by multiple threads.
  *

@@ -8,7 +8,8 @@ import java.io.Serializable;
  * {@link io.holdfast.client.errors.DecodingException#raw}, and decode them with a codec. Applications do not implement
  * this interface.
  *
- * <p>Two encoded values are equal if the cluster treats them as equal. Instances are immutable.
+ * <p>The encodings of equal values are equal, although their bytes can differ, because a map keeps its order. The
+ * cluster treats them as equal too, with the exception that {@link Codec} describes. Instances are immutable.
  */
 public interface EncodedValue extends Serializable {
     /**

@@ -44,6 +44,17 @@ public interface StandardCodec extends Codec<@Nullable Object> {
      */
     <T> StandardCodec with(String name, Class<T> type, Function<T, byte[]> write, Function<byte[], T> read);
 
+    /**
+     * Returns this codec with support for another class, whose bytes can differ for equal values.
+     *
+     * @param name identifies the class in all clients; it should not be a Java class name
+     * @param type the class; subclasses are not included
+     * @throws IllegalArgumentException if the name is empty, or this codec already uses it for another purpose
+     */
+    default <T> StandardCodec with(String name, Class<T> type, OpaqueFormat<T> format) {
+        return with(name, type, format::write, format::read);
+    }
+
     /** Returns this codec with the restriction that it decodes no other records and enums than these. */
     StandardCodec readingOnly(Class<?>... classes);
 

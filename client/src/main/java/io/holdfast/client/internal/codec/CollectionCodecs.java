@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.codec;
 
-import com.google.protobuf.ByteString;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.MapEntry;
@@ -10,7 +9,6 @@ import io.holdfast.protocol.v1.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,9 +119,6 @@ public final class CollectionCodecs {
      * must have equal encoded values.
      */
     record OfSet<T extends @Nullable Object>(ValueCodec<T> element) implements ValueCodec<Set<T>> {
-        private static final Comparator<Value> BY_BYTES =
-                Comparator.comparing(Value::toByteString, ByteString.unsignedLexicographicalComparator());
-
         @Override
         public Value encode(Set<T> set, int depth) {
             return encodeAll(set, depth);
@@ -131,11 +126,15 @@ public final class CollectionCodecs {
 
         Value encodeAll(Collection<T> set, int depth) {
             List<Value> elements = new ArrayList<>(set.size());
+            int variants = Variants.count();
             set.forEach(each -> elements.add(Nesting.encode(element, each, depth + 1)));
-            elements.sort(BY_BYTES);
-            return Value.newBuilder()
-                    .setList(ListValue.newBuilder().addAllElements(elements))
+            Value list = Value.newBuilder()
+                    .setList(ListValue.newBuilder().addAllElements(CanonicalForm.sorted(elements, each -> each)))
                     .build();
+            if (elements.size() > 1 && Variants.count() != variants) {
+                Variants.reportSet(list);
+            }
+            return list;
         }
 
         @Override
@@ -152,6 +151,9 @@ public final class CollectionCodecs {
             map.forEach((k, v) -> encoded.addEntries(MapEntry.newBuilder()
                     .setKey(Nesting.encode(key, k, depth + 1))
                     .setValue(Nesting.encode(value, v, depth + 1))));
+            if (encoded.getEntriesCount() > 1) {
+                Variants.report();
+            }
             return Value.newBuilder().setMap(encoded).build();
         }
 

@@ -45,7 +45,7 @@ public final class ContentCodec<T extends @Nullable Object> {
 
     /** Encodes a key, or a value to compare with. It need not return equal, because it must match what is stored. */
     public Value encodeToMatch(T value) {
-        return codec.encode(value, 1);
+        return Variants.encode(() -> codec.encode(value, 1));
     }
 
     /**

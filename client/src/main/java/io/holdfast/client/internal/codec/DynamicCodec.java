@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.codec;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.holdfast.client.codec.OpaqueFormat;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.errors.ObjectDeletedException;
@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +44,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     private final TypedCodecs types = new TypedCodecs(this);
     private final DynamicCodec strict;
 
-    private record Registered(
-            String name, Class<?> type, Function<Object, byte[]> write, Function<byte[], Object> read) {}
+    private record Registered(Class<?> type, ValueCodec<Object> codec) {}
 
     private DynamicCodec(
             Map<String, Registered> registered,
@@ -71,13 +71,22 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
 
     @Override
     public <T> DynamicCodec with(String name, Class<T> type, Function<T, byte[]> write, Function<byte[], T> read) {
+        return with(name, type, () -> new OpaqueCodec<>(name, write, read));
+    }
+
+    @Override
+    public <T> DynamicCodec with(String name, Class<T> type, OpaqueFormat<T> format) {
+        return with(name, type, () -> new FormatCodec<>(name, format));
+    }
+
+    private <T> DynamicCodec with(String name, Class<T> type, Supplier<ValueCodec<T>> codec) {
         if (name.isEmpty() || name.startsWith(RECORD) || name.startsWith(ENUM) || BUILT_IN.containsKey(name)) {
             throw new IllegalArgumentException("'" + name + "' cannot be the name of the codec for " + type.getName()
                     + ". Use a name that is not empty and not reserved.");
         }
         Map<String, Registered> more = new LinkedHashMap<>(registered);
         more.remove(name); // the class is encoded with the name that was registered last
-        more.put(name, new Registered(name, type, value -> write.apply(type.cast(value)), read::apply));
+        more.put(name, new Registered(type, new MappedCodec<>(codec.get(), type::cast, read -> read)));
         return new DynamicCodec(Collections.unmodifiableMap(more), readable, references);
     }
 
@@ -149,7 +158,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         }
         Registered known = registration(value.getClass());
         if (known != null) {
-            return opaque(known.name(), ByteString.copyFrom(known.write().apply(value)));
+            return (isStrict() ? known.codec().strict() : known.codec()).encode(value, depth);
         }
         if (value instanceof SharedObject object) { // checked first, because it can also be a List or a Map
             return WireValues.reference(references == null ? object.id() : references.idOf(object));
@@ -224,6 +233,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
             throw new IllegalArgumentException("A " + type.getTypeName() + " cannot be stored, because the name '" + tag
                     + "' is registered for another class. Register a codec for it under another name.");
         }
+        int variants = Variants.count();
         Value plain = Nesting.encode(types.payload(declared), value, payloadDepth(type, depth));
         if (WireValues.hasReference(plain)) {
             throw new IllegalArgumentException(
@@ -231,13 +241,16 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
                             + "then reclaim it. Use the typed codec: client.codec("
                             + type.getSimpleName() + ".class).");
         }
-        return opaque(tag, plain.toByteString());
+        Value opaque = WireValues.opaque(tag, plain.toByteString());
+        if (Variants.count() != variants) {
+            Variants.reportPayload(opaque, plain);
+        }
+        return opaque;
     }
 
-    private static Value opaque(String codec, ByteString payload) {
-        return Value.newBuilder()
-                .setOpaque(Opaque.newBuilder().setCodec(codec).setPayload(payload))
-                .build();
+    /** Returns whether this codec gives such a name to opaque values that can contain other values. */
+    static boolean hasValueAsPayload(String tag) {
+        return tag.startsWith(RECORD) || tag.startsWith(ARRAY) || tag.equals(JDK + Optional.class.getSimpleName());
     }
 
     @Override
@@ -288,7 +301,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         String tag = opaque.getCodec();
         Registered known = registered.get(tag);
         if (known != null) {
-            return known.read().apply(opaque.getPayload().toByteArray());
+            return known.codec().decode(Value.newBuilder().setOpaque(opaque).build(), depth);
         }
         Class<?> type = builtIn(tag);
         if (type == null) {

@@ -3,7 +3,6 @@ package io.holdfast.client.internal.codec;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.client.errors.DecodingException;
-import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Value;
 import java.util.function.Function;
 
@@ -23,9 +22,7 @@ public record OpaqueCodec<T>(String name, Function<T, byte[]> write, Function<by
 
     @Override
     public Value encode(T value, int depth) {
-        return Value.newBuilder()
-                .setOpaque(Opaque.newBuilder().setCodec(name).setPayload(ByteString.copyFrom(write.apply(value))))
-                .build();
+        return WireValues.opaque(name, ByteString.copyFrom(write.apply(value)));
     }
 
     @Override

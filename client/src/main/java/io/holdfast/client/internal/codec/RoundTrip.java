@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses to write a value that a type variable, a wildcard or an Optional would change.
+ * Refuses to write a value that a type variable, a wildcard, an Optional or an opaque format would change.
  *
  * <p>A {@linkplain ValueCodec#strict strict} codec reports a part that returns as another type. The whole value may
  * still return equal, because of its constructor, its {@code equals} or a mapping. So only such a value is decoded and
@@ -33,9 +33,9 @@ public final class RoundTrip {
      */
     public static <T extends @Nullable Object> Value encode(ValueCodec<T> codec, T value) {
         try {
-            return codec.strict().encode(value, 1);
+            return Variants.encode(() -> codec.strict().encode(value, 1));
         } catch (ChangedPart change) {
-            Value encoded = codec.encode(value, 1);
+            Value encoded = Variants.encode(() -> codec.encode(value, 1));
             if (!returnsEqual(codec, value, encoded)) {
                 throw new IllegalArgumentException(change.getMessage());
             }

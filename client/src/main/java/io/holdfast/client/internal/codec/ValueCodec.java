@@ -25,7 +25,7 @@ public interface ValueCodec<T extends @Nullable Object> extends Codec<T> {
 
     @Override
     default EncodedValue encode(T value) {
-        return new WireValue(RoundTrip.encode(this, value));
+        return WireValue.encoded(RoundTrip.encode(this, value));
     }
 
     @Override

@@ -2,9 +2,11 @@
 package io.holdfast.client.internal.codec;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.NullValue;
+import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Reference;
 import io.holdfast.protocol.v1.Value;
 import java.math.BigInteger;
@@ -35,6 +37,9 @@ public final class WireValues {
     }
 
     public static Value real(double value) {
+        if (Double.isNaN(value)) {
+            Variants.report(); // it keeps its bits, but all NaNs are equal
+        }
         return Value.newBuilder().setReal(value).build();
     }
 
@@ -56,6 +61,21 @@ public final class WireValues {
         return Value.newBuilder()
                 .setReference(Reference.newBuilder().setObject(object))
                 .build();
+    }
+
+    static Value opaque(String codec, ByteString payload) {
+        return Value.newBuilder()
+                .setOpaque(Opaque.newBuilder().setCodec(codec).setPayload(payload))
+                .build();
+    }
+
+    /** Returns whether the values have the same content, apart from the order of maps, or the same fingerprint. */
+    public static boolean equal(Value a, Value b) {
+        return Fingerprints.match(a, b)
+                || (Fingerprints.sizeWithout(a) == Fingerprints.sizeWithout(b)
+                        && CanonicalForm.OF_BYTES
+                                .of(Fingerprints.without(a))
+                                .equals(CanonicalForm.OF_BYTES.of(Fingerprints.without(b))));
     }
 
     /**

@@ -113,7 +113,19 @@ record DictRequests(ObjectRef object, long ttlNanos) {
         return new TypedQuery<>(
                 query(DictQuery.newBuilder()
                         .setPage(DictPage.newBuilder().setAfter(after).setLimit(limit))),
-                answer -> answer.getDict().getEntries());
+                answer -> withFingerprints(answer.getDict().getEntries()));
+    }
+
+    /** Returns the page with its fingerprints in their values. */
+    private static DictEntries withFingerprints(DictEntries page) {
+        if (page.getFingerprintsCount() == 0) {
+            return page;
+        }
+        DictEntries.Builder joined = page.toBuilder();
+        page.getFingerprintsMap()
+                .forEach((index, fingerprint) ->
+                        joined.getEntriesBuilder(index).getValueBuilder().setFingerprint(fingerprint));
+        return joined.build();
     }
 
     private <T extends @Nullable Object> TypedCommand<T> operation(

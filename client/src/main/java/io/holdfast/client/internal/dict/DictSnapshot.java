@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.internal.codec.DecodedKeys;
+import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.PagedRead;
 import io.holdfast.client.object.SharedObject;
@@ -41,7 +42,7 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
                 && read(entries -> {
                     while (entries.hasNext()) {
                         Value each = entries.next().getValue();
-                        if (each.equals(wanted) || value.equals(codec.decodeValue(each))) {
+                        if (WireValues.equal(each, wanted) || value.equals(codec.decodeValue(each))) {
                             return true;
                         }
                     }

@@ -8,6 +8,8 @@ import io.holdfast.client.Codecs;
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.codec.EncodedValue;
 import io.holdfast.client.errors.DecodingException;
+import io.holdfast.protocol.Fingerprints;
+import io.holdfast.protocol.v1.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -29,6 +31,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,12 +39,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that values return equal or are refused, and that equal values without reordered maps have equal bytes. */
+/** Checks that values return equal or are refused, and that exactly the equal values have equal encodings. */
 class CodecPropertiesTest {
     private static final int SEEDS = 100;
 
@@ -98,8 +103,20 @@ class CodecPropertiesTest {
             Set<Point> points,
             Map<Shape, Result<Short, Integer>> results) {}
 
+    /** A record of sets whose elements have equal sizes, so that the order within the maps decides their order. */
+    record Reordered(
+            Set<Map<Boolean, Boolean>> maps,
+            Set<Set<Map<Boolean, Boolean>>> sets,
+            Set<List<Map<Boolean, Boolean>>> lists,
+            Set<Box<Box<Map<Boolean, Boolean>>>> opaque,
+            Map<Set<Map<Boolean, Boolean>>, Boolean> keys,
+            Set<Double> reals) {}
+
+    record Small(List<Map<Boolean, Boolean>> list, Set<Map<Boolean, Boolean>> set) {}
+
     static Stream<Class<?>> types() {
         return Stream.of(
+                Reordered.class,
                 Boxes.class,
                 Containers.class,
                 Shape.class,
@@ -165,7 +182,69 @@ class CodecPropertiesTest {
                         .as("seed %d", seed)
                         .isEqualTo(encoded)
                         .hasSameHashCodeAs(encoded);
+                assertThat(Codecs.parse(codec.encode(other).toByteArray())).isEqualTo(encoded);
+                assertThat(isEqualInACluster(codec, one, other))
+                        .as("seed %d", seed)
+                        .isTrue();
             }
+        }
+    }
+
+    /** Compares a stored value with a searched one by the rule of {@code values.proto}. */
+    private static boolean isEqualInACluster(Codec<Object> codec, Object stored, Object searched) {
+        Value a = ContentCodec.of(codec).encode(stored);
+        Value b = ContentCodec.of(codec).encodeToMatch(searched);
+        return Fingerprints.match(a, b) || content(a).equals(content(b));
+    }
+
+    private static Object content(Value value) {
+        if (value.hasMap()) {
+            return value.getMap().getEntriesList().stream()
+                    .collect(Collectors.toMap(entry -> content(entry.getKey()), entry -> content(entry.getValue())));
+        }
+        return value.hasList()
+                ? value.getList().getElementsList().stream()
+                        .map(CodecPropertiesTest::content)
+                        .toList()
+                : Fingerprints.without(value);
+    }
+
+    @Test
+    void encodings_areEqual_onlyIfTheValuesAre() {
+        Codec<Object> typed = typed(Small.class);
+        for (Codec<Object> codec : List.of(typed, Codecs.standard().objects())) {
+            List<Object> values = IntStream.range(0, 40)
+                    .mapToObj(seed -> random(Small.class, seed, seed))
+                    .collect(Collectors.toList());
+            Map<Boolean, Boolean> one = Map.of(true, true, false, false);
+            Map<Boolean, Boolean> other = Map.of(true, false, false, true);
+            values.add(new Small(List.of(one, other), Set.of(one, other)));
+            values.add(new Small(List.of(other, one), Set.of(one, other)));
+            for (Object a : values) {
+                for (Object b : values) {
+                    assertThat(codec.encode(a).equals(codec.encode(b))).isEqualTo(a.equals(b));
+                    assertThat(isEqualInACluster(codec, a, b)).isEqualTo(a.equals(b));
+                }
+            }
+        }
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // each codec gets values of its type
+    void composedCodecs_encodeEqualValuesEqually_andReturnMapsInTheirOrder() {
+        Codec<Object> inner = typed(Reordered.class);
+        Codec<Object> mapped = Codecs.mapping(Codecs.standard().objects(), value -> value, value -> value);
+        Codec<Object> codec = (Codec<Object>) (Codec<?>) Codecs.mapOf(inner, Codecs.listOf(Codecs.nullable(mapped)));
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Map<Object, Object> one = new LinkedHashMap<>();
+            Map<Object, Object> other = new LinkedHashMap<>();
+            for (int i = 0; i < 2; i++) {
+                one.put(random(Reordered.class, seed + i, 0), List.of(random(Point.class, seed + i, 0)));
+                other.put(random(Reordered.class, seed + 1 - i, 1), List.of(random(Point.class, seed + 1 - i, 1)));
+            }
+            assertThat(codec.encode(one)).as("seed %d", seed).isEqualTo(codec.encode(other));
+            assertThat(isEqualInACluster(codec, one, other)).as("seed %d", seed).isTrue();
+            assertThat((Map<Object, Object>) again(codec, other)).containsExactlyEntriesOf(other);
         }
     }
 

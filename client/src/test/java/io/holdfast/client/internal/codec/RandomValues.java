@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class RandomValues {
     private final Random content;
 
-    /** Decides what does not count for equality, such as the order of a set. Maps keep their order. */
+    /** Decides what does not count for equality, such as the order of a set or of a map. */
     private final Random style;
 
     RandomValues(long seed, long styleSeed) {
@@ -58,7 +58,9 @@ final class RandomValues {
         if (raw == Map.class) {
             Map<Object, Object> entries = new LinkedHashMap<>();
             some(type.argument(0)).forEach(key -> entries.put(key, of(type.argument(1))));
-            return entries;
+            Map<Object, Object> reordered = new LinkedHashMap<>();
+            shuffled(entries.keySet()).forEach(key -> reordered.put(key, entries.get(key)));
+            return reordered;
         }
         if (raw == Optional.class) {
             return content.nextBoolean() ? Optional.empty() : Optional.of(of(type.argument(0)));
@@ -123,7 +125,7 @@ final class RandomValues {
             case "Integer" -> (int) number;
             case "Long" -> number;
             case "Float" -> Float.intBitsToFloat((int) number);
-            case "Double" -> pick(number / 7.0, -0.0, Double.NaN);
+            case "Double" -> pick(number / 7.0, -0.0, -1.5, nan());
             case "Character" -> (char) content.nextInt(0xd000);
             case "String" -> pick("", "€𝄞", "text " + number);
             case "BigInteger" -> BigInteger.valueOf(number).shiftLeft(pick(0, 1, 70));
@@ -134,6 +136,10 @@ final class RandomValues {
             case "Period" -> Period.of((int) number, content.nextInt(30) - 15, content.nextInt());
             default -> time(type);
         };
+    }
+
+    private double nan() {
+        return style.nextBoolean() ? Double.NaN : Double.longBitsToDouble(0xfff8_0000_0000_0000L);
     }
 
     private URI uri() {
