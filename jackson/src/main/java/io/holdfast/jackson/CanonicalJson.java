@@ -23,7 +23,7 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Writes and reads JSON. Equal values have equal bytes, and the content never selects a class. */
+/** Writes and reads JSON. Properties, maps and sets are sorted, and the content never selects a class. */
 final class CanonicalJson {
     private CanonicalJson() {}
 

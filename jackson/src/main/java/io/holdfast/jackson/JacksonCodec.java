@@ -1,17 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.jackson;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.holdfast.client.Codecs;
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.codec.StandardCodec;
-import io.holdfast.client.errors.DecodingException;
-import java.io.IOException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores values of one class as JSON, with Jackson. Use it for classes that are not records, or that already have
@@ -29,9 +21,22 @@ import org.jspecify.annotations.Nullable;
  * in UTF-8. All clients know the class by this name. It is not a Java name, so the class can be moved, and programs in
  * other languages can read the JSON. Opaque values cannot be keys of a dict.
  *
- * <p><b>Equality.</b> Equal values have the same encoding, which compare-and-set needs. Properties and the entries of
- * maps are sorted by name, and the elements of sets by their JSON. If a class has its own serializer, that must write
- * equal values equally.
+ * <p><b>Equality.</b> Equal values have equal encodings, which compare-and-set needs. Properties and the entries of
+ * maps are sorted by name, and the elements of sets by their JSON. An EnumSet, a SortedMap and a JsonNode keep their
+ * own order, and the cluster compares them by a fingerprint, as {@link Codec} describes for maps. Values whose JSON
+ * differs in more than the order stay different, such as URIs whose hosts differ in case. So does an EnumSet that is
+ * declared as Object. If a class has its own serializer, that must write equal values equally.
+ *
+ * <p><b>Values that would change.</b> A write reads its JSON again. It throws {@link IllegalArgumentException} if that
+ * fails, if a set loses elements, if a part that is declared with a type variable returns as another class, or if the
+ * class defines {@code equals} and the value returns unequal. Arrays are compared by their elements. Values that are
+ * only compared or searched for are not refused, and neither are these changes:
+ *
+ * <ul>
+ *   <li>Places that are declared as Object, {@code ?}, a raw collection or JsonNode return the general types of JSON,
+ *       such as an Integer for a small Long, and a Map for an object.
+ *   <li>Transient fields, and properties that an annotation excludes, do not return.
+ * </ul>
  *
  * <p><b>Security.</b> The content never selects a class, because there is no default typing. The only exception are
  * subtypes that your class names in an annotation ({@code @JsonSubTypes} with {@code Id.NAME}). Java serialization is
@@ -48,24 +53,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the class
  */
+@SuppressWarnings("UnusedTypeParameter") // source code of programs may name it
 public final class JacksonCodec<T> {
     private static final String PREFIX = "json:";
-    private static final JsonMapper MAPPER = CanonicalJson.mapper();
 
-    private final String tag;
-    private final Class<T> type;
-    private final ObjectWriter writer;
-    private final ObjectReader reader;
-
-    private JacksonCodec(String name, Class<T> type) {
-        if (name.isEmpty()) {
-            throw new IllegalArgumentException("A codec needs a name, by which all clients know " + type.getName());
-        }
-        this.tag = PREFIX + name;
-        this.type = type;
-        this.writer = MAPPER.writerFor(type);
-        this.reader = MAPPER.readerFor(type);
-    }
+    private JacksonCodec() {}
 
     /**
      * Returns the codec of a class.
@@ -74,8 +66,8 @@ public final class JacksonCodec<T> {
      * @throws IllegalArgumentException if the name is empty
      */
     public static <T> Codec<T> of(String name, Class<T> type) {
-        JacksonCodec<T> codec = new JacksonCodec<>(name, type);
-        return Codecs.opaque(codec.tag, codec::write, codec::read);
+        String tag = tag(name, type);
+        return Codecs.opaque(tag, new JsonFormat<>(tag, type));
     }
 
     /**
@@ -86,30 +78,14 @@ public final class JacksonCodec<T> {
      * @throws IllegalArgumentException if the name is empty
      */
     public static <T> StandardCodec register(StandardCodec standard, String name, Class<T> type) {
-        JacksonCodec<T> codec = new JacksonCodec<>(name, type);
-        return standard.with(codec.tag, type, codec::write, codec::read);
+        String tag = tag(name, type);
+        return standard.with(tag, type, new JsonFormat<>(tag, type));
     }
 
-    private byte[] write(T value) {
-        Objects.requireNonNull(value, "value");
-        try {
-            return writer.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(
-                    "A " + type.getName() + " cannot be written as JSON: " + e.getOriginalMessage(), e);
+    private static String tag(String name, Class<?> type) {
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("A codec needs a name, by which all clients know " + type.getName());
         }
-    }
-
-    private T read(byte[] json) {
-        @Nullable T read;
-        try {
-            read = reader.readValue(json);
-        } catch (IOException e) {
-            throw new DecodingException("The JSON of a value of codec '" + tag + "' makes no " + type.getName(), e);
-        }
-        if (read == null) {
-            throw new DecodingException("The JSON of a value of codec '" + tag + "' is null");
-        }
-        return read;
+        return PREFIX + name;
     }
 }

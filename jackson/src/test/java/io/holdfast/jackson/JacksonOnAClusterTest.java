@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.Codecs;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.list.SharedList;
 import io.holdfast.jackson.JacksonCodecTest.Order;
 import io.holdfast.testing.HoldfastTestCluster;
+import java.time.DayOfWeek;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Stores values as JSON in a cluster, which compares them. */
@@ -35,6 +39,21 @@ class JacksonOnAClusterTest {
 
             more.item = "x".repeat(1 << 21);
             assertThatThrownBy(() -> typed.put("2", more)).isInstanceOf(IllegalArgumentException.class);
+
+            findsEqualValuesWithOtherJson(client);
         }
+    }
+
+    record Week(Set<DayOfWeek> days, Number hours) {}
+
+    private static void findsEqualValuesWithOtherJson(HoldfastClient client) {
+        SharedList<Week> weeks = client.newList(JacksonCodec.of("week", Week.class));
+        weeks.add(new Week(EnumSet.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY), 1));
+        Set<DayOfWeek> days = Set.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
+        assertThat(weeks.indexOf(new Week(days, 1))).isZero();
+
+        Week changing = new Week(days, 1L); // an earlier release has stored such values
+        assertThatThrownBy(() -> weeks.add(changing)).hasMessageContaining("Week.hours");
+        assertThat(weeks.compareAndSet(0, changing, new Week(days, 2))).isTrue();
     }
 }
