@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -41,6 +46,21 @@ final class ChildProcess {
     void noteDescendants() {
         noted.removeIf(each -> !each.isAlive());
         process.descendants().forEach(noted::add);
+    }
+
+    /** Returns whether neither the process nor a descendant runs. Returns true on a system that does not tell. */
+    boolean isSuspended() {
+        return withDescendants(handle()).noneMatch(ChildProcess::runs);
+    }
+
+    private static boolean runs(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"), ISO_8859_1);
+            char state = stat.charAt(stat.lastIndexOf(')') + 2); // the name before it may contain any character
+            return "TtZX".indexOf(state) < 0;
+        } catch (IOException e) {
+            return false; // the process has ended, or the system has no /proc
+        }
     }
 
     static Stream<ProcessHandle> withDescendants(ProcessHandle parent) {

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,13 +24,19 @@ final class SignalRelay implements AutoCloseable {
     private static final int SIGNALLED = 128;
 
     /**
-     * Signals that end a process by default. The JVM reserves QUIT, ILL, FPE, SEGV and BUS, and ignores PIPE and XFSZ.
-     * It needs USR2 only to suspend threads for a profiler.
+     * Signals that end a process by default. The JVM reserves QUIT, ILL, FPE, SEGV and BUS. Its own connections
+     * cause PIPE. It needs USR2 only to suspend threads for a profiler.
      */
     private static final List<String> ENDING = List.of(
-            "HUP", "USR1", "USR2", "ALRM", "VTALRM", "PROF", "XCPU", "ABRT", "TRAP", "SYS", "IO", "PWR", "STKFLT");
+            "HUP", "USR1", "USR2", "ALRM", "VTALRM", "PROF", "XCPU", "ABRT", "TRAP", "SYS", "IO", "PWR", "STKFLT",
+            "XFSZ");
 
     private static final List<String> HARMLESS = List.of("WINCH", "URG");
+
+    private static final List<String> SUSPENDING = List.of("TSTP", "TTIN", "TTOU");
+
+    /** Time between two checks whether the program is suspended, for which there is no event. */
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final int FIRST_REAL_TIME = 34;
     private static final int LAST_REAL_TIME = 64;
@@ -39,6 +47,9 @@ final class SignalRelay implements AutoCloseable {
     private final Duration killAfter;
     private final Consumer<String> warnings;
     private final List<Runnable> restores = new ArrayList<>();
+    /** Counts the signals that suspend or continue, because only the latest one may suspend this process. */
+    private final AtomicLong jobSignals = new AtomicLong();
+
     private @Nullable ChildProcess child;
     private volatile OptionalInt exitCode = OptionalInt.empty();
 
@@ -49,8 +60,8 @@ final class SignalRelay implements AutoCloseable {
         Stream.concat(named(ENDING), realTime()).forEach(signal -> handle(signal, this::passOrEnd));
         named(HARMLESS).forEach(signal -> handle(signal, this::pass));
         named(List.of("INT")).forEach(signal -> handle(signal, this::interrupt));
-        named(List.of("TSTP")).forEach(signal -> handle(signal, this::suspend));
-        named(List.of("CONT")).forEach(signal -> handle(signal, this::passToAll));
+        named(SUSPENDING).forEach(signal -> handle(signal, this::suspend));
+        named(List.of("CONT")).forEach(signal -> handle(signal, this::resume));
     }
 
     private static Stream<Signal> named(List<String> names) {
@@ -113,10 +124,34 @@ final class SignalRelay implements AutoCloseable {
         System.exit(SIGNALLED + signal.number());
     }
 
-    /** Suspends the program with this process, which cannot keep the lock meanwhile. */
-    private synchronized void suspend(Signal signal) {
+    /**
+     * Suspends this process if the signal suspends the program. A program may handle the signal and continue, and a
+     * suspended holder would lose the lock.
+     */
+    private void suspend(Signal signal) {
+        long own = jobSignals.incrementAndGet();
         passToAll(signal);
-        signal.withDefaultEffect(() -> send(signal, Stream.of(ProcessHandle.current())));
+        long begun = System.nanoTime();
+        while (!suspendWithProgram(signal, own) && System.nanoTime() - begun < killAfter.toNanos()) {
+            LockSupport.parkNanos(CHECK_NANOS);
+        }
+    }
+
+    /** Returns false if the program still runs. No program starts meanwhile. */
+    private synchronized boolean suspendWithProgram(Signal signal, long own) {
+        boolean isSuspended = child == null || child.isSuspended();
+        if (jobSignals.get() != own) {
+            return true;
+        }
+        if (isSuspended) {
+            signal.withDefaultEffect(() -> send(signal, Stream.of(ProcessHandle.current())));
+        }
+        return isSuspended;
+    }
+
+    private void resume(Signal signal) {
+        jobSignals.incrementAndGet();
+        passToAll(signal);
     }
 
     private void pass(Signal signal) {

@@ -3,6 +3,7 @@ package io.holdfast.cli.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.lock.LockHandle;
@@ -40,6 +41,8 @@ class LockSignalsIT {
     private static final int USR2 = 12;
     private static final int CONT = 18;
     private static final int TSTP = 20;
+    private static final int TTIN = 21;
+    private static final int TTOU = 22;
 
     /** Prints the id of a child, and waits for it. A trap interrupts each wait. */
     private static final String STAYS = "sleep 300 & echo $!; while kill -0 $!; do wait; done";
@@ -120,6 +123,10 @@ class LockSignalsIT {
         return state.isEmpty() || state.startsWith("Z");
     }
 
+    private static boolean isSuspended(long pid) {
+        return status(Long.toString(pid), "State").startsWith("T");
+    }
+
     private static void await(Callable<Boolean> condition) throws Exception {
         while (!condition.call()) {
             TimeUnit.MILLISECONDS.sleep(10);
@@ -129,7 +136,7 @@ class LockSignalsIT {
     @Test
     void eachSignal_reachesTheProgram_andTheLockStaysHeld() throws Exception {
         List<Integer> signals = IntStream.concat(
-                        IntStream.of(HUP, 5, 6, USR1, USR2, 14, 16, CONT, 23, 24, 26, 27, 28, 29, 30, 31),
+                        IntStream.of(HUP, 5, 6, USR1, USR2, 14, 16, CONT, 23, 24, 25, 26, 27, 28, 29, 30, 31),
                         IntStream.of(35, 37, 61, 63, 64))
                 .filter(signal -> !isIgnored(signal))
                 .boxed()
@@ -173,13 +180,35 @@ class LockSignalsIT {
     }
 
     @Test
-    void sigtstp_reachesTheProgram() throws Exception {
-        assumeFalse(isIgnored(TSTP), "a shell without job control may ignore SIGTSTP");
-        run("1m", "trap 'echo TSTP' TSTP; ");
+    void suspendingSignal_thatTheProgramHandles_doesNotSuspendTheHolder() throws Exception {
+        assumeFalse(isIgnored(TSTP) || isIgnored(TTIN) || isIgnored(TTOU), "a shell may ignore these signals");
+        run("1m", "trap 'echo 20' TSTP; trap 'echo 21' TTIN; trap 'echo 22' TTOU; trap 'echo USR1' USR1; ");
 
-        send(TSTP);
+        for (int signal : List.of(TSTP, TTIN, TTOU)) {
+            send(signal);
+            assertThat(line()).isEqualTo(Integer.toString(signal));
+        }
+        send(USR1);
 
-        assertThat(line()).isEqualTo("TSTP");
+        assertThat(line()).isEqualTo("USR1");
+        assertThat(isSuspended(wrapper.pid())).isFalse();
+    }
+
+    @Test
+    void suspendingSignal_thatSuspendsTheProgram_suspendsTheHolder_untilBothContinue() throws Exception {
+        Process probe = new ProcessBuilder("sh", "-c", "kill -TTIN $$").start();
+        started.add(probe.toHandle());
+        await(() -> !probe.isAlive() || isSuspended(probe.pid()));
+        assumeTrue(probe.isAlive(), "the signal has no effect if it is ignored, or in an orphaned process group");
+        long child = run("1m", "");
+
+        send(TTIN);
+        await(() -> isSuspended(wrapper.pid()));
+        assertThat(isSuspended(child)).isTrue();
+
+        send(CONT);
+        await(() -> !isSuspended(child));
+        assertThat(lock.isLocked()).isTrue();
     }
 
     @Test
