@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli;
 
+import io.holdfast.server.config.HostAddresses;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -27,6 +28,7 @@ public final class Main {
     }
 
     private static int run(String[] args) {
+        HostAddresses.shortenCacheOfJvm();
         if (args.length == 0 || !args[0].equals("node")) { // the image passes the options of a node to all commands
             System.setProperty("logback.configurationFile", "io/holdfast/conf/logback-tool.xml");
         }

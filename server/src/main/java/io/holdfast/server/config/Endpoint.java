@@ -2,13 +2,14 @@
 package io.holdfast.server.config;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Host and port, written as {@code host:port}. The host of an IPv6 address has no brackets here. */
 public record Endpoint(String host, int port) {
+    private static final long LOOK_UP_MILLIS = 30_000;
     private static final Pattern FORM =
             Pattern.compile("(?<host>[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:.]+]):(?<port>\\d{1,9})");
 
@@ -45,7 +46,17 @@ public record Endpoint(String host, int port) {
      * @throws UnknownHostException if the host is a name that cannot be resolved
      */
     public boolean isLoopback() throws UnknownHostException {
-        return Arrays.stream(InetAddress.getAllByName(host)).allMatch(InetAddress::isLoopbackAddress);
+        return HostAddresses.SYSTEM.await(host, LOOK_UP_MILLIS).stream().allMatch(InetAddress::isLoopbackAddress);
+    }
+
+    /**
+     * Returns the address that a server binds. Waits for at most 30 s, and only if the name has never been resolved.
+     *
+     * @throws UnknownHostException if the host is a name that cannot be resolved
+     */
+    public InetSocketAddress resolve() throws UnknownHostException {
+        return new InetSocketAddress(
+                HostAddresses.SYSTEM.await(host, LOOK_UP_MILLIS).get(0), port);
     }
 
     /** Returns whether the host stands for all addresses of a machine. Others cannot connect to such an address. */

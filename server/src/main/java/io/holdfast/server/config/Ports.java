@@ -3,8 +3,6 @@ package io.holdfast.server.config;
 
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 
@@ -27,7 +25,7 @@ public final class Ports {
         try (ServerSocket socket = new ServerSocket()) {
             // This option must be that of the node: connections of its predecessor in TIME_WAIT do not prevent a start.
             socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port()));
+            socket.bind(endpoint.resolve());
         } catch (UnknownHostException e) {
             throw complaint(node, key, "the host '" + endpoint.host() + "' cannot be resolved to an address", e);
         } catch (BindException e) {

@@ -5,6 +5,7 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.remote.ReconnectingChannel;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.tls.TlsContext;
@@ -14,17 +15,22 @@ import java.util.Optional;
 
 /** Channels to the client ports of other nodes, one for each name. Safe for any thread. */
 final class PeerChannels implements AutoCloseable {
-    private record Open(Endpoint address, ReconnectingChannel channel) {}
+    private record Open(Endpoint address, MemberResolver resolver, ReconnectingChannel channel) {}
 
     private final Map<String, Open> channels = new HashMap<>();
     private final Optional<PortTls> tls;
+    private final HostAddresses names;
     private boolean closed;
 
-    PeerChannels(Optional<PortTls> tls) {
+    PeerChannels(Optional<PortTls> tls, HostAddresses names) {
+        this.names = names;
         this.tls = tls;
     }
 
-    /** Returns a channel that connects without a back-off. Its calls fail if these channels are closed. */
+    /**
+     * Returns a channel that connects to the present address of the host, without a back-off. Its calls fail if these
+     * channels are closed.
+     */
     synchronized Channel to(String node, Endpoint address) {
         Optional<TlsContext> context = tls.map(PortTls::context);
         Open open = channels.get(node);
@@ -32,8 +38,11 @@ final class PeerChannels implements AutoCloseable {
             if (open != null) {
                 open.channel().close();
             }
-            open = new Open(address, new ReconnectingChannel(() -> connect(address, context)));
+            MemberResolver resolver = new MemberResolver(address, names);
+            open = new Open(address, resolver, new ReconnectingChannel(() -> connect(address, resolver, context)));
             channels.put(node, open);
+        } else if (open.resolver().takeMove()) {
+            open.channel().reconnect();
         }
         if (closed) {
             open.channel().close();
@@ -41,8 +50,10 @@ final class PeerChannels implements AutoCloseable {
         return open.channel();
     }
 
-    private static ManagedChannel connect(Endpoint address, Optional<TlsContext> context) {
-        NettyChannelBuilder channel = NettyChannelBuilder.forAddress(address.host(), address.port());
+    @SuppressWarnings("deprecation") // the replacement is a registry of resolvers for the whole process
+    private static ManagedChannel connect(Endpoint address, MemberResolver resolver, Optional<TlsContext> context) {
+        NettyChannelBuilder channel =
+                NettyChannelBuilder.forAddress(address.host(), address.port()).nameResolverFactory(resolver);
         context.ifPresentOrElse(secure -> channel.sslContext(secure.forChannel()), channel::usePlaintext);
         return channel.build();
     }

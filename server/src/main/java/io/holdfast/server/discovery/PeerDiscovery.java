@@ -19,14 +19,18 @@ import io.holdfast.protocol.v1.StatusRequest;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.raft.PeerIds;
+import io.holdfast.server.raft.PeerRoutes;
 import io.holdfast.server.tls.PortTls;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +57,7 @@ public final class PeerDiscovery implements AutoCloseable {
     private final Supplier<List<RaftPeer>> members;
     private final Optional<PortTls> tls;
     private final PeerChannels channels;
+    private final PeerNames names;
 
     /** Ids of foreign clusters that were logged last, by the name under which one of their nodes responds. */
     private final Map<String, String> foreignClusters = new ConcurrentHashMap<>();
@@ -65,8 +70,18 @@ public final class PeerDiscovery implements AutoCloseable {
      */
     public PeerDiscovery(
             NodeConfig config, Optional<PortTls> tls, Supplier<String> cluster, Supplier<List<RaftPeer>> members) {
+        this(config, tls, cluster, members, HostAddresses.SYSTEM);
+    }
+
+    PeerDiscovery(
+            NodeConfig config,
+            Optional<PortTls> tls,
+            Supplier<String> cluster,
+            Supplier<List<RaftPeer>> members,
+            HostAddresses addresses) {
         this.tls = tls;
-        this.channels = new PeerChannels(tls);
+        this.channels = new PeerChannels(tls, addresses);
+        this.names = new PeerNames(addresses);
         this.config = config;
         this.cluster = cluster;
         this.members = members;
@@ -86,15 +101,30 @@ public final class PeerDiscovery implements AutoCloseable {
     }
 
     private Channel channel(String node, Endpoint advertised) {
-        return channels.to(
-                node,
-                config.routeTo(node).map(AdvertisedAddresses.Route::client).orElse(advertised));
+        return channels.to(node, route(node, advertised));
+    }
+
+    private Endpoint route(String node, Endpoint advertised) {
+        return config.routeTo(node).map(AdvertisedAddresses.Route::client).orElse(advertised);
+    }
+
+    /** Keeps the addresses of the other nodes current. Housekeeping calls this method periodically. Never blocks. */
+    public void followNames() {
+        Set<String> hosts = new HashSet<>();
+        others().forEach((node, address) -> hosts.add(route(node, address).host()));
+        members.get().stream()
+                .filter(peer -> !PeerIds.node(peer.getId()).equals(config.self().name()))
+                .forEach(peer -> hosts.add(
+                        Endpoint.parse(new PeerRoutes(config).resolve(peer).getAddress())
+                                .host()));
+        names.follow(hosts);
     }
 
     /** Returns the identities of all other nodes that respond. */
     public List<Identity> identities() {
         List<Identity> answers = new ArrayList<>();
         others().forEach((node, address) -> identity(node, address).ifPresent(answers::add));
+        followNames(); // a node that waits for the others has no housekeeping yet
         return answers;
     }
 

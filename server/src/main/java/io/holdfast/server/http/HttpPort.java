@@ -50,6 +50,7 @@ public final class HttpPort implements AutoCloseable {
 
     /** Opens the port. */
     public HttpPort(Endpoint address, Optional<PortTls> tls, LimitMetrics metrics, Handler handler) throws IOException {
+        InetSocketAddress local = address.resolve();
         this.metrics = metrics;
         metrics.watch(LIMIT, CONNECTIONS, open, AtomicInteger::get);
         this.loop = new MultiThreadIoEventLoopGroup(
@@ -64,7 +65,7 @@ public final class HttpPort implements AutoCloseable {
                         accept(connection, tls, handler);
                     }
                 })
-                .bind(new InetSocketAddress(address.host(), address.port()))
+                .bind(local)
                 .awaitUninterruptibly();
         this.listening = bound.channel();
         if (!bound.isSuccess()) {

@@ -13,7 +13,6 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.ClientConnections;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
@@ -65,7 +64,7 @@ final class ClientPort implements AutoCloseable {
 
     void open(List<ServerServiceDefinition> services) throws IOException {
         server = eventLoops
-                .use(NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port())))
+                .use(NettyServerBuilder.forAddress(address.resolve()))
                 .directExecutor()
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxInboundMetadataSize(MAX_HEADER_BYTES)

@@ -38,7 +38,6 @@ import io.holdfast.server.raft.RaftNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +142,7 @@ public final class Node implements AutoCloseable {
         MemberConfig self = config.self();
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(self.raft().host(), self.raft().port()));
+            probe.bind(self.raft().resolve());
         } catch (IOException e) {
             throw portInUse("raft", self.raft().toString(), e);
         }
@@ -281,6 +280,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void updateState() {
+        peers.followNames();
         view.noteMembership();
         security.policy().update();
         grpcHealth.update(notReady().isEmpty(), isServing());

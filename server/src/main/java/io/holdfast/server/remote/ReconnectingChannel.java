@@ -5,35 +5,89 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * Channel whose calls never fail because of an earlier attempt to connect. Safe for any thread.
  *
  * <p>After a failed attempt, a channel of gRPC fails each call with that error until it has connected again, even after
- * {@link ManagedChannel#resetConnectBackoff}. A node that has just started would count as down. So this class replaces
- * a failed channel before the next call.
+ * {@link ManagedChannel#resetConnectBackoff}. A node that has just started would count as down. And gRPC keeps a
+ * connection to a machine that drops all packets for as long as TCP does, which is many minutes. So this class replaces
+ * a failed or silent channel before the next call.
  */
 public final class ReconnectingChannel extends Channel implements AutoCloseable {
+    /** Time from the start of a call that has timed out, without a later answer, after which a connection is silent. */
+    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The same time for an attempt to connect. Its handshakes may take longer than the deadline of each call. */
+    private static final long CONNECTING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Supplier<ManagedChannel> factory;
+    private final LongSupplier nanos;
     private ManagedChannel current;
+    private OptionalLong silentSince = OptionalLong.empty();
 
     /** @param factory returns a new channel to the node */
     public ReconnectingChannel(Supplier<ManagedChannel> factory) {
+        this(factory, System::nanoTime);
+    }
+
+    ReconnectingChannel(Supplier<ManagedChannel> factory, LongSupplier nanos) {
         this.factory = factory;
+        this.nanos = nanos;
         this.current = factory.get();
     }
 
     @Override
     public synchronized <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-        if (!current.isShutdown() && current.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            ManagedChannel failed = current;
-            current = factory.get();
-            failed.shutdown(); // calls that have begun keep their own errors
+        ConnectivityState state = current.getState(false);
+        long patience = state == ConnectivityState.READY ? SILENT_NANOS : CONNECTING_NANOS;
+        long now = nanos.getAsLong();
+        if (state == ConnectivityState.TRANSIENT_FAILURE || now - silentSince.orElse(now) >= patience) {
+            reconnect();
         }
-        return current.newCall(method, options);
+        ManagedChannel used = current;
+        return new SimpleForwardingClientCall<>(used.newCall(method, options)) {
+            @Override
+            public void start(Listener<R> listener, Metadata headers) {
+                super.start(
+                        new SimpleForwardingClientCallListener<>(listener) {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                ended(used, now, status.getCode());
+                                super.onClose(status, trailers);
+                            }
+                        },
+                        headers);
+            }
+        };
+    }
+
+    private synchronized void ended(ManagedChannel used, long began, Status.Code code) {
+        if (used == current && code != Status.Code.CANCELLED) {
+            silentSince = code == Status.Code.DEADLINE_EXCEEDED
+                    ? OptionalLong.of(silentSince.orElse(began))
+                    : OptionalLong.empty();
+        }
+    }
+
+    /** Makes later calls use a new connection. Calls that have begun keep theirs, and their own errors. */
+    public synchronized void reconnect() {
+        if (!current.isShutdown()) {
+            ManagedChannel replaced = current;
+            current = factory.get();
+            silentSince = OptionalLong.empty();
+            replaced.shutdown();
+        }
     }
 
     @Override

@@ -2,12 +2,16 @@
 package io.holdfast.server.transport;
 
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,18 +26,30 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread calls {@link #call}. Any thread may call the other methods.
  */
 final class PeerLink implements AutoCloseable {
+    /** Time without a reply after which a call ends if the name of the peer has lost the address of the connection. */
+    private static final long MOVED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final HostAddresses names;
+    private final HostAddresses.Listener onLookUp = this::abortIfMoved;
     private final Supplier<Endpoint> address;
     private final Optional<PortTls> tls;
     private final int connectMillis;
     private @Nullable FrameSocket frames;
     private long repliedAt = System.nanoTime();
     private volatile @Nullable Socket socket;
+    private volatile @Nullable InetAddress remote;
+    private volatile long usedAt;
     private volatile long deadline;
     private volatile boolean calling;
     private volatile boolean closed;
 
-    /** @param address returns the address of the peer; its host name is resolved for each connection */
+    /** @param address returns the address of the peer */
     PeerLink(Supplier<Endpoint> address, Optional<PortTls> tls, int connectMillis) {
+        this(address, tls, connectMillis, HostAddresses.SYSTEM);
+    }
+
+    PeerLink(Supplier<Endpoint> address, Optional<PortTls> tls, int connectMillis, HostAddresses names) {
+        this.names = names;
         this.address = address;
         this.tls = tls;
         this.connectMillis = connectMillis;
@@ -46,6 +62,7 @@ final class PeerLink implements AutoCloseable {
      */
     byte[] call(FrameType type, MessageLite request, int timeoutMillis) throws IOException {
         try {
+            usedAt = System.nanoTime();
             FrameSocket open = frames != null ? frames : connect();
             Objects.requireNonNull(socket).setSoTimeout(timeoutMillis);
             deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -73,16 +90,47 @@ final class PeerLink implements AutoCloseable {
     }
 
     private FrameSocket connect() throws IOException {
-        Socket opened = new Socket(Proxy.NO_PROXY);
-        socket = opened;
-        if (closed) { // after the assignment: either this thread or close() finds the other's change
-            throw new IOException("the link is closed");
-        }
         Endpoint to = address.get();
-        opened.connect(new InetSocketAddress(to.host(), to.port()), connectMillis);
+        Socket opened = connect(to);
         opened.setTcpNoDelay(true);
         frames = new FrameSocket(tls.isPresent() ? tls.get().connect(opened, to) : opened);
         return frames;
+    }
+
+    /** Connects to the first address of the host that accepts. */
+    private Socket connect(Endpoint to) throws IOException {
+        Iterator<InetAddress> left = names.await(to.host(), connectMillis).iterator();
+        while (true) {
+            Socket opened = new Socket(Proxy.NO_PROXY);
+            InetAddress next = left.next();
+            remote = next;
+            socket = opened;
+            names.watch(to.host(), onLookUp);
+            if (closed) { // after the assignments: either this thread or close() finds the other's change
+                close();
+                throw new IOException("the link is closed");
+            }
+            try {
+                opened.connect(new InetSocketAddress(next, to.port()), connectMillis);
+                return opened;
+            } catch (IOException e) {
+                FrameSocket.close(opened);
+                if (!left.hasNext()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Closes a silent connection to an address that the peer has left. The timeout of a call may be minutes. A
+     * connection that works stays, because a name service may return another of several addresses each time.
+     */
+    private void abortIfMoved(List<InetAddress> addresses) {
+        Socket open = socket; // must be read first: it is never newer than the address
+        if (open != null && !addresses.contains(remote) && System.nanoTime() - usedAt > MOVED_NANOS) {
+            FrameSocket.close(open);
+        }
     }
 
     /** Fails the current call if its timeout has passed. A socket has no timeout for a write that blocks. */
@@ -96,6 +144,7 @@ final class PeerLink implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        names.unwatch(onLookUp);
         FrameSocket.close(socket);
     }
 }

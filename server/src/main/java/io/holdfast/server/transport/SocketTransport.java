@@ -48,12 +48,16 @@ final class SocketTransport implements RaftServerRpc {
     @Override
     public void start() throws IOException {
         listening = new PeerServer(
-                server.getId().toString(), getInetSocketAddress(), hooks.tls(), new PeerRequests(server, hooks));
+                server.getId().toString(),
+                hooks.listenAddress().resolve(),
+                hooks.tls(),
+                new PeerRequests(server, hooks));
     }
 
+    /** Returns an unresolved address. Ratis only reports it, and would look up the name of a resolved one. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
-        return new InetSocketAddress(
+        return InetSocketAddress.createUnresolved(
                 hooks.listenAddress().host(), hooks.listenAddress().port());
     }
 

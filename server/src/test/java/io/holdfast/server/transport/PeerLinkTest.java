@@ -4,8 +4,11 @@ package io.holdfast.server.transport;
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.net.InetAddresses;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.fixture.FakeNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -152,6 +155,27 @@ class PeerLinkTest {
             requireEcho(2);
         } finally {
             silent.forEach(FrameSocket::close);
+        }
+    }
+
+    @Test
+    void call_thatWaitsAtAnAddressThatTheNameHasLost_ends_andTheNextOneFollows() throws IOException {
+        assumeTrue(FakeNames.isLocal("127.0.0.2"), "needs a second address");
+        FakeNames names = new FakeNames();
+        names.publish("peer", "127.0.0.2");
+        try (ServerSocket old = new ServerSocket(server.port(), 1, InetAddresses.forString("127.0.0.2"));
+                PeerLink named = new PeerLink(
+                        () -> new Endpoint("peer", server.port()), Optional.empty(), PATIENCE, names.addresses)) {
+            FutureTask<byte[]> call = inThread(() -> named.call(FrameType.APPEND, bytes(1), Integer.MAX_VALUE));
+            Socket silent = old.accept();
+
+            names.publish("peer", "127.0.0.3", "127.0.0.1"); // the first one refuses
+
+            assertThatThrownBy(call::get).hasCauseInstanceOf(IOException.class);
+            names.hang("peer");
+            assertThat(named.call(FrameType.APPEND, bytes(2), PATIENCE)).isEqualTo(bytes(2).toByteArray());
+            silent.close();
+            names.close();
         }
     }
 
