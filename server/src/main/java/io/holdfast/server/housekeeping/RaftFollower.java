@@ -2,6 +2,7 @@
 package io.holdfast.server.housekeeping;
 
 import io.holdfast.protocol.v1.PreVoteRequest;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.raft.Candidacy;
 import io.holdfast.server.raft.PeerIds;
@@ -9,6 +10,7 @@ import io.holdfast.server.raft.PeerRoutes;
 import io.holdfast.server.raft.RaftNode;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -79,9 +81,10 @@ final class RaftFollower implements LeaderProbe.Follower {
 
     static boolean refuses(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    // resolves the name again
-                    new InetSocketAddress(address.getHostString(), address.getPort()), PROBE_MILLIS);
+            InetAddress current = HostAddresses.SYSTEM
+                    .await(address.getHostString(), PROBE_MILLIS)
+                    .get(0);
+            socket.connect(new InetSocketAddress(current, address.getPort()), PROBE_MILLIS);
             return false;
         } catch (ConnectException e) {
             return true;
