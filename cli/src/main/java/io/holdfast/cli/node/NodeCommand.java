@@ -5,8 +5,11 @@ import io.holdfast.cli.common.ConfigOption;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.ReleaseVersion;
 import io.holdfast.cli.common.Signal;
+import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.OwnNames;
 import io.holdfast.server.config.Ports;
 import io.holdfast.server.node.Node;
 import io.holdfast.server.node.NodeStartException;
@@ -43,13 +46,16 @@ public final class NodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws NodeStartException, InterruptedException {
         NodeLog log = new NodeLog();
-        log.apply(config.read().logging());
+        ClusterConfig cluster = config.read();
+        log.apply(cluster.logging());
         Signal.named("HUP").ifPresent(hangUp -> hangUp.handle(() -> log.reload(config.file())));
-        NodeConfig node = ConfigReader.read(config.file(), name);
-        Ports.requireFree(node.self());
         if (whileStdinOpen) {
             StdinWatch.haltAtEnd();
         }
+        NodeShutdown.beforeStart(
+                () -> OwnNames.await(cluster.requireMember(name), HostAddresses.SYSTEM, OwnNames.PATIENCE));
+        NodeConfig node = ConfigReader.read(config.file(), name);
+        Ports.requireFree(node.self());
         Node running = Node.start(node);
         NodeShutdown shutdown = NodeShutdown.onSignal(running);
         running.awaitTermination();

@@ -22,6 +22,27 @@ final class NodeShutdown {
         this.node = node;
     }
 
+    /** Wait before the start of a node. */
+    interface Wait {
+        void run() throws InterruptedException;
+    }
+
+    /** Runs a wait. A signal meanwhile ends the process at once, and is no failure. */
+    static void beforeStart(Wait wait) throws InterruptedException {
+        Thread hook = new Thread(
+                () -> {
+                    LOG.info("signal received before the start, stopped");
+                    Runtime.getRuntime().halt(ExitCode.OK);
+                },
+                "shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            wait.run();
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        }
+    }
+
     static NodeShutdown onSignal(Node node) {
         NodeShutdown shutdown = new NodeShutdown(node);
         Runtime.getRuntime().addShutdownHook(new Thread(shutdown::stop, "shutdown"));
