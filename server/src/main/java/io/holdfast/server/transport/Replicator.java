@@ -2,7 +2,6 @@
 package io.holdfast.server.transport;
 
 import com.google.common.primitives.Ints;
-import io.holdfast.server.config.Endpoint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -81,13 +79,15 @@ final class Replicator extends LogAppenderBase {
             LeaderState leader,
             FollowerInfo follower,
             TransportHooks hooks,
-            LeadershipRounds rounds) {
+            LeadershipRounds rounds,
+            PeerLink link,
+            PeerLink controlLink) {
         super(server, leader, follower);
         int electionMax = server.properties().maxRpcTimeoutMs();
-        Supplier<Endpoint> address = () -> hooks.addressOf(follower.getPeer());
+
         this.hooks = hooks;
-        this.link = new PeerLink(address, hooks.tls(), electionMax);
-        this.control = new ControlLink(this, new PeerLink(address, hooks.tls(), electionMax), link, rounds);
+        this.link = link;
+        this.control = new ControlLink(this, controlLink, link, rounds);
         this.roundTrips = hooks.roundTrips(follower.getId());
         this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(server.properties().minRpcTimeoutMs() / 2);
         this.timeoutMillis = 2 * electionMax;

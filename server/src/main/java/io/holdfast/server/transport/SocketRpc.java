@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.transport;
 
+import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -51,7 +52,11 @@ public final class SocketRpc implements RpcType {
 
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-                return new Replicator(server, leader, follower, hooks, roundsOf(server));
+                Supplier<PeerLink> links = () -> new PeerLink(
+                        () -> hooks.addressOf(follower.getPeer()),
+                        hooks.tls(),
+                        server.properties().maxRpcTimeoutMs());
+                return new Replicator(server, leader, follower, hooks, roundsOf(server), links.get(), links.get());
             }
         };
     }

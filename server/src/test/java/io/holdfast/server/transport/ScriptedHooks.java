@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.transport;
+
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.tls.PortTls;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.FollowerInfo;
+
+/** Hooks of a {@link ScriptedGroup}. They allow everything, and keep the reports of the transport. */
+final class ScriptedHooks implements TransportHooks {
+    /** Times of the reports of terms, by follower. */
+    final Map<RaftPeerId, Long> reportedAt = new ConcurrentHashMap<>();
+
+    volatile BooleanSupplier isChecking;
+
+    @Override
+    public Endpoint listenAddress() {
+        return ScriptedGroup.ANY_PORT;
+    }
+
+    @Override
+    public Optional<PortTls> tls() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isConfigured(String node) {
+        return true;
+    }
+
+    @Override
+    public Endpoint addressOf(RaftPeer peer) {
+        return Endpoint.parse(peer.getAddress());
+    }
+
+    @Override
+    public RequestVoteReplyProto sendVote(RequestVoteRequestProto request, VoteRequests link) throws IOException {
+        return link.request(request);
+    }
+
+    @Override
+    public RequestVoteReplyProto receiveVote(RequestVoteRequestProto request, VoteRequests server) throws IOException {
+        return server.request(request);
+    }
+
+    @Override
+    public void leaderReported(long term, long committed, long nanos) {}
+
+    @Override
+    public void followerReported(RaftPeerId follower, long term, long nanos) {
+        reportedAt.put(follower, nanos);
+    }
+
+    @Override
+    public void sendingSnapshot(FollowerInfo follower, long index, BooleanSupplier checking) {
+        isChecking = checking;
+    }
+
+    @Override
+    public LongConsumer roundTrips(RaftPeerId peer) {
+        return nanos -> {};
+    }
+}
