@@ -274,6 +274,10 @@ public final class ScriptedGroup {
 
     void close() throws IOException {
         machine.sync.complete(null);
+        // Ratis would wait for up to a second until the thread of its log has noticed the end.
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().contains(id + "-SegmentedRaftLogWorker"))
+                .forEach(Thread::interrupt);
         if (server != null) {
             server.close();
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Creates the groups of a test class. A server of Ratis takes a second to close, so they close side by side. */
+/** Creates the groups of a test class. They close in the background, while the next test runs. */
 public final class ScriptedGroups implements AfterEachCallback, AfterAllCallback {
     private final List<ScriptedGroup> open = new ArrayList<>();
     private final List<FutureTask<Void>> closing = new ArrayList<>();
