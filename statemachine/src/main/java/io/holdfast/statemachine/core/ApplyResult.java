@@ -26,6 +26,7 @@ public final class ApplyResult {
     private long backlog;
     private boolean unfinished;
     private long work;
+    private long workBeforeItems;
     private @Nullable CollectionResult collected;
 
     ApplyResult(long index) {
@@ -106,6 +107,11 @@ public final class ApplyResult {
         return work;
     }
 
+    /** Returns the part of {@link #work} that timers and the deferred work of earlier entries took from the items. */
+    public long workBeforeItems() {
+        return workBeforeItems;
+    }
+
     /** Returns the number of requests in this entry for the hash of the current state. */
     public int marks() {
         return marks;
@@ -141,6 +147,10 @@ public final class ApplyResult {
 
     void setWork(long units) {
         work = units;
+    }
+
+    void setWorkBeforeItems(long units) {
+        workBeforeItems = units;
     }
 
     void setCollected(CollectionResult result) {

@@ -114,7 +114,12 @@ final class Backlog {
         /** Applies one item of an entry of that term. */
         void apply(LogItem item, long term) {
             begun = true;
+            long before = context.rows().work();
             applier.apply(item, term);
+            Watch own = watches.peek();
+            if (own != null && own.first() <= context.meta().getItemsApplied()) {
+                own.listener().onItem(item, context.rows().work() - before);
+            }
             context.rows().keep(); // no later fault undoes the item
             context.meta().setItemsApplied(context.meta().getItemsApplied() + 1);
             notifyListeners();

@@ -136,6 +136,7 @@ public final class EntryApplier {
         context.limitWork(context.budget().deferred());
         context.access().resume();
         context.limitWork(context.budget().items());
+        context.result().setWorkBeforeItems(rows.work());
         backlog.apply(entry, listener);
         removeUnreachable();
         rows.spend(migrationWork);
