@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.SessionId;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
 import java.util.ArrayDeque;
@@ -13,26 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Joins requests into batches, and appends each batch to the log as one entry.
  *
  * <p>Requests that arrive while earlier batches are in flight form the next batch. So an idle batcher appends at once,
- * and a busy one appends few large entries. One thread appends, so the log has the requests in the order in which they
- * were added.
+ * and a busy one appends few large entries. The {@link FairQueue} chooses the requests of a batch. One thread appends,
+ * so the log has the requests of a session in the order in which they were added.
  *
  * <p>A batch that only reads needs no entry ({@code docs/design/reads.md}). It is alone in flight, so its queries keep
  * their order with commands.
  */
 final class Batcher implements AutoCloseable {
-    /** Maximum of requests in one entry: about as many small commands as the budget of an entry allows. */
-    private static final int MAX_REQUESTS = 1_024;
-    /**
-     * Maximum of slow queries that one entry answers. Their bytes are few, and the budget of the entry does not count
-     * them.
-     */
-    private static final int MAX_SLOW_QUERIES = 4;
-
-    /**
-     * Maximum of the estimated bytes of the answers of one entry. The window of a stream bounds only its own answers.
-     */
-    private static final long MAX_ANSWER_BYTES = 16L << 20;
-
     /**
      * Maximum of entries in flight while the next batch is not full: one is applied while the other is replicated. An
      * entry costs the cluster far more than a command in it, so more and smaller entries lower the throughput.
@@ -45,11 +33,11 @@ final class Batcher implements AutoCloseable {
     private final int maxBytes;
     private final String name;
 
-    private final ArrayDeque<GatewayRequest> queue = new ArrayDeque<>();
+    private final WorkEstimates estimates;
+    private final FairQueue<GatewayRequest> queue;
     /** Callbacks for the next entry. They do not depend on the state, so they overtake requests that wait. */
     private final ArrayDeque<GatewayRequest.CommitCallback> callbacks = new ArrayDeque<>();
 
-    private long queuedBytes;
     private boolean due;
     /** True while items of earlier entries are left to apply. Later entries carry no items until then. */
     private boolean held;
@@ -78,6 +66,8 @@ final class Batcher implements AutoCloseable {
         this.maxInFlight = maxInFlight;
         this.maxBytes = maxBytes;
         this.name = name;
+        this.estimates = leadership.pace().estimates();
+        this.queue = new FairQueue<>(request -> BatchRoom.cost(estimates, request), GatewayRequest::bytes);
     }
 
     /** Starts the thread that appends. The delivery receives the results of the entries. */
@@ -87,7 +77,7 @@ final class Batcher implements AutoCloseable {
         thread.start();
     }
 
-    /** Adds a request. It is appended as soon as an entry has room. */
+    /** Adds a request. It is appended when its lane has its turn. */
     synchronized void add(GatewayRequest request) {
         enqueue(request);
         if (!held) {
@@ -100,14 +90,13 @@ final class Batcher implements AutoCloseable {
         callbacks.add(callback);
     }
 
-    /** Adds a request that causes no entry. It keeps its place in the queue, and waits for the next entry. */
+    /** Adds a request that causes no entry. It keeps its place in its lane, and waits for the next entry. */
     synchronized void addLazily(GatewayRequest.Append request) {
         enqueue(request);
     }
 
     private void enqueue(GatewayRequest request) {
-        queue.add(request);
-        queuedBytes += request.bytes();
+        queue.add(request.lane(), request);
         queuedForEntry += request.needsEntry() ? 1 : 0;
     }
 
@@ -149,14 +138,28 @@ final class Batcher implements AutoCloseable {
     }
 
     synchronized long queuedBytes() {
-        return queuedBytes;
+        return queue.bytes();
+    }
+
+    /** Returns the bytes of the session's requests that are in no entry yet. */
+    synchronized long queuedBytes(SessionId session) {
+        return queue.bytes(session);
+    }
+
+    /** Returns whether the session has requests that are in no entry yet. */
+    synchronized boolean hasRequests(SessionId session) {
+        return queue.contains(session);
+    }
+
+    /** Returns whether the session has less than its share of the requests that wait. */
+    synchronized boolean hasRoom(SessionId session) {
+        return queue.hasRoom(session);
     }
 
     /** Drops all requests and callbacks that are in no entry yet. */
     synchronized void clear() {
         queue.clear();
         callbacks.clear();
-        queuedBytes = 0;
         queuedForEntry = 0;
         entryDue = false;
         due = false;
@@ -179,7 +182,7 @@ final class Batcher implements AutoCloseable {
         if (confirming || !needsEntry()) {
             return inFlight == 0;
         }
-        boolean isFull = overflowed || queuedBytes >= maxBytes || queue.size() >= MAX_REQUESTS;
+        boolean isFull = overflowed || queue.bytes() >= maxBytes || queue.size() >= BatchRoom.MAX_REQUESTS;
         return inFlight < maxInFlight && (isFull || inFlight < MAX_IN_FLIGHT_UNTIL_FULL);
     }
 
@@ -248,46 +251,27 @@ final class Batcher implements AutoCloseable {
         return new Filled(term.log(), batch, shares, !confirming);
     }
 
-    /** Moves the callbacks and the first requests to a batch, and returns the shares of these requests. */
+    /** Moves the callbacks and the next requests to a batch, and returns the shares of these requests. */
     private List<WindowShare> fill(RequestBatch next) {
-        List<WindowShare> shares = new ArrayList<>();
-        int bytes = 0;
-        int slowQueries = 0;
-        long answerBytes = 0;
         for (GatewayRequest each = callbacks.poll(); each != null; each = callbacks.poll()) {
             next.add(each);
         }
-        for (int count = 0; !held && count < MAX_REQUESTS && !queue.isEmpty(); count++) {
-            GatewayRequest request = queue.peek();
-            slowQueries += request.isSlow() ? 1 : 0;
-            answerBytes += answerBytes(request);
-            boolean isFull = bytes + request.bytes() > maxBytes || answerBytes > MAX_ANSWER_BYTES;
-            if (slowQueries > MAX_SLOW_QUERIES || (count > 0 && isFull)) {
-                break;
-            }
-            queue.remove();
+        if (held) {
+            return List.of();
+        }
+        long units = estimates.room(leadership.pace().units());
+        BatchRoom room = new BatchRoom(estimates, units, maxBytes);
+        queue.fill(units, room::add);
+        List<WindowShare> shares = new ArrayList<>();
+        for (GatewayRequest request : room.requests()) {
             queuedForEntry -= request.needsEntry() ? 1 : 0;
-            bytes += request.bytes();
             next.add(request);
             WindowShare share = request.share();
             if (share != null) {
                 shares.add(share);
             }
-            if (request.isLast()) {
-                break;
-            }
         }
-        queuedBytes -= bytes;
         return shares;
-    }
-
-    /**
-     * Returns the estimated size of the answer to a query; 0 for other requests. The outcomes of commands count as work
-     * of the entry.
-     */
-    private static long answerBytes(GatewayRequest request) {
-        WindowShare share = request.share();
-        return share != null && request instanceof GatewayRequest.QueryRequest ? share.cost() : 0;
     }
 
     /**

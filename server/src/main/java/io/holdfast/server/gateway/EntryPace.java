@@ -27,6 +27,7 @@ public final class EntryPace {
     private static final long MEASURED_UNITS = LEAST_UNITS / 4;
 
     private final LongSupplier nanoTime;
+    private final WorkEstimates estimates = new WorkEstimates();
     private long begun;
     private long pausedAt;
     private double nanosPerUnit = (double) ENTRY_NANOS / MOST_UNITS;
@@ -43,6 +44,11 @@ public final class EntryPace {
      */
     public int units() {
         return units;
+    }
+
+    /** Returns the estimates of how many items fit into the budget. */
+    WorkEstimates estimates() {
+        return estimates;
     }
 
     /** Notes that the next entry is about to be applied. */

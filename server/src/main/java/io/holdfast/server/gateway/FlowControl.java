@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.SessionId;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.util.Comparator;
@@ -88,12 +89,25 @@ final class FlowControl {
         }
     }
 
-    /** Returns whether the node holds less than its limit, the stream less than a quarter, and it does not flood. */
+    /**
+     * Returns whether the node holds less than its limit or little of this stream, the stream less than a quarter, and
+     * it does not flood.
+     */
     private boolean mayRead(SessionStream stream) {
         RequestRate rate = stream.rate();
-        return queuedBytes() < limits.queuedBytes()
+        return (queuedBytes() < limits.queuedBytes() || holdsLittle(stream))
                 && stream.waitingBytes() < limits.queuedBytes() / 4
                 && (rate == null || rate.mayRead(System.nanoTime()));
+    }
+
+    /**
+     * Returns whether the stream has less than its share of half the limit, so that others are the reason why the node
+     * is full. Such streams together cannot keep it full.
+     */
+    private boolean holdsLittle(SessionStream stream) {
+        SessionId session = stream.session();
+        long bytes = stream.waitingBytes() + (session == null ? 0 : batcher.queuedBytes(session));
+        return bytes < limits.queuedBytes() / 2 / Math.max(1, open.size());
     }
 
     /** Reads the paused streams that have room again. */

@@ -14,6 +14,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.raft.LeadershipListener;
 import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogItem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -222,15 +223,26 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
      */
     public void expire(long term, List<SessionId> sessions) {
         LOG.info("sessions expired count={} first={}", sessions.size(), sessions.get(0));
-        for (int from = 0; from < sessions.size(); from += SESSIONS_PER_ITEM) {
-            List<SessionId> part = sessions.subList(from, Math.min(sessions.size(), from + SESSIONS_PER_ITEM));
-            ExpireSessions expire = ExpireSessions.newBuilder()
-                    .setTerm(term)
-                    .addAllSessions(part.stream().map(SessionId::value).toList())
-                    .build();
-            batcher.add(GatewayRequest.Append.of(
-                    LogItem.newBuilder().setExpire(expire).build()));
+        List<SessionId> idle = new ArrayList<>();
+        for (SessionId session : sessions) {
+            if (batcher.hasRequests(session)) {
+                appendExpiry(term, List.of(session)); // follows its acknowledgements, and delays no other end
+            } else {
+                idle.add(session);
+            }
         }
+        for (int from = 0; from < idle.size(); from += SESSIONS_PER_ITEM) {
+            appendExpiry(term, idle.subList(from, Math.min(idle.size(), from + SESSIONS_PER_ITEM)));
+        }
+    }
+
+    private void appendExpiry(long term, List<SessionId> sessions) {
+        ExpireSessions expire = ExpireSessions.newBuilder()
+                .setTerm(term)
+                .addAllSessions(sessions.stream().map(SessionId::value).toList())
+                .build();
+        batcher.add(
+                GatewayRequest.Append.of(LogItem.newBuilder().setExpire(expire).build()));
     }
 
     // ---- limits

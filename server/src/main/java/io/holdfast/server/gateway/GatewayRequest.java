@@ -1,17 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogItem;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Request that waits for a position in the log. The requests of one stream keep their order. */
+/** Request that waits for a position in the log. The requests of one {@linkplain #lane lane} keep their order. */
 sealed interface GatewayRequest {
+    /** Lane of the requests of operators, and of the node itself. */
+    Object NODE = new Object();
+
+    /**
+     * Returns the key of the lane in the {@link FairQueue}: the {@link SessionId} for a request that must follow the
+     * earlier requests of that session, {@link #NODE}, or a new object for a request that must follow no other.
+     */
+    default Object lane() {
+        return NODE;
+    }
+
     /** Returns whether this request must be the last one of its entry, because it needs the state after the entry. */
     default boolean isLast() {
         return false;
@@ -57,10 +70,29 @@ sealed interface GatewayRequest {
                     bytes < COUNTED_BYTES ? 0 : ValueParts.in(item.getCommand().getCommand());
             return new Append(item, bytes + PART_BYTES * parts, share);
         }
+
+        @Override
+        public Object lane() {
+            return switch (item.getItemCase()) {
+                case COMMAND -> new SessionId(item.getCommand().getSession());
+                case ACKNOWLEDGE -> new SessionId(item.getAcknowledge().getSession());
+                case CLOSE -> new SessionId(item.getClose().getSession());
+                case EXPIRE ->
+                    item.getExpire().getSessionsCount() == 1
+                            ? new SessionId(item.getExpire().getSessions(0))
+                            : NODE;
+                default -> NODE;
+            };
+        }
     }
 
     /** Appends an item that opens a session for a stream. */
     record SessionOpening(LogItem item, SessionStream stream) implements GatewayRequest {
+        @Override
+        public Object lane() {
+            return new Object();
+        }
+
         @Override
         public int bytes() {
             return item.getSerializedSize();
@@ -89,6 +121,11 @@ sealed interface GatewayRequest {
         }
 
         @Override
+        public Object lane() {
+            return Objects.requireNonNull(stream.session());
+        }
+
+        @Override
         public boolean isSlow() {
             return SlowQueries.contains(query);
         }
@@ -102,6 +139,11 @@ sealed interface GatewayRequest {
             @Nullable WindowShare share) implements GatewayRequest {
         CursorRequest(long id, SessionStream stream, int bytes) {
             this(id, stream, bytes, null);
+        }
+
+        @Override
+        public Object lane() {
+            return Objects.requireNonNull(stream.session());
         }
 
         @Override
@@ -121,10 +163,22 @@ sealed interface GatewayRequest {
         }
     }
 
-    /** Passes the state at its position to a reader. */
-    record StateRead(Consumer<ReadContext> reader, @Nullable WindowShare share) implements GatewayRequest {
+    /**
+     * Passes the state at its position to a reader.
+     *
+     * @param after the session whose earlier requests come first; null for none
+     */
+    record StateRead(
+            Consumer<ReadContext> reader,
+            @Nullable SessionId after,
+            @Nullable WindowShare share) implements GatewayRequest {
         StateRead(Consumer<ReadContext> reader) {
-            this(reader, null);
+            this(reader, null, null);
+        }
+
+        @Override
+        public Object lane() {
+            return after == null ? new Object() : after;
         }
 
         @Override

@@ -8,8 +8,10 @@ import io.holdfast.protocol.v1.Result;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
+import io.holdfast.statemachine.core.ReadContext;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +38,11 @@ final class RemovalAudit {
 
         /** Returns the request that must follow the command in the {@link Batcher}. */
         GatewayRequest.StateRead readAfter(SessionId session, long sequence) {
-            return new GatewayRequest.StateRead(context -> {
+            Consumer<ReadContext> reader = context -> {
                 Result result = OutcomeLookup.find(context.view(), session, sequence);
                 ended(result == null ? null : result.getOutcome());
-            });
+            };
+            return new GatewayRequest.StateRead(reader, session, null);
         }
 
         /** Records the command, unless it has had no effect. The outcome is null if it is not known. */

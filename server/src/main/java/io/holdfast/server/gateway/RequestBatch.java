@@ -9,6 +9,7 @@ import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.store.StoreException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,6 +123,11 @@ final class RequestBatch implements LogBatch.Listener {
         }
     }
 
+    @Override
+    public void onItem(LogItem item, long work) {
+        term.pace().estimates().learn(item, work);
+    }
+
     private boolean isNext(int position) {
         return answered < reads.size() && reads.get(answered).position() == position;
     }
@@ -180,6 +186,7 @@ final class RequestBatch implements LogBatch.Listener {
     @Override
     public void applied(ApplyResult applied) {
         term.pace().end(applied.work());
+        term.pace().estimates().learnWorkBeforeItems(applied.workBeforeItems());
         try {
             delivery.collecting(collections);
             // else the state at the position of the cursors is not reached yet

@@ -67,7 +67,8 @@ final class RequestRouter {
             }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
-                batcher.add(new GatewayRequest.StateRead(context -> recall(stream, session, sequence, context), share));
+                batcher.add(new GatewayRequest.StateRead(
+                        context -> recall(stream, session, sequence, context), session, share));
             }
             case QUERY -> query(stream, request.getQuery(), tooMany, bytes, share);
             case ACKNOWLEDGE ->
@@ -77,6 +78,11 @@ final class RequestRouter {
                         "This version of the server does not support a request. Use a client of a matching release.",
                         false);
         }
+    }
+
+    /** Returns whether the session has less than its share of the requests that wait for a batch. */
+    boolean hasRoom(SessionId session) {
+        return batcher.hasRoom(session);
     }
 
     /** Returns whether a request frees something, or only repeats a result, so that no rate may refuse it. */

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.Request;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * a window: the requests in progress, their estimated results, and the results that the client has not read. So a
  * client cannot fill the {@link Batcher} alone, and cannot request more than it reads.
  *
+ * <p>Requests also wait here while their session has its share of the {@link FairQueue}. Checking a request takes far
+ * longer than receiving it, so a burst would otherwise occupy an event loop that other clients need.
+ *
  * <p>A request leaves the window when its entry is applied. A command that waits for a lock, for example, does not use
  * the window; its result counts once it exists.
  *
@@ -21,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class RequestWindow {
     /** Size of the window in bytes: four log entries, so that one client alone can keep the log busy. */
     static final long WINDOW_BYTES = 4L << 20;
+
+    /** Maximum number of acknowledgements in a request that {@link #close} forwards. */
+    private static final int ACKNOWLEDGED_AT_ONCE = 1_000;
 
     /** Receiver of the requests. */
     interface Target {
@@ -31,6 +41,9 @@ final class RequestWindow {
          * @param share must be released when the request was applied
          */
         void forward(@Nullable Request request, int bytes, WindowShare share);
+
+        /** Returns whether the session has less than its share of the requests that wait for a batch. */
+        boolean hasRoom();
 
         /** Returns the bytes of results that the client has not read. */
         long unsentBytes();
@@ -96,18 +109,43 @@ final class RequestWindow {
 
     private void forwardAll() {
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
-            long cost = (long) next.bytes() + sizes.estimate(next.request());
-            if (!closed && !mayStart(cost)) {
+            if (closed) {
+                dropAll();
                 return;
             }
-            waiting.remove();
-            waitingBytes.addAndGet(-next.bytes());
-            allWaitingBytes.addAndGet(-next.bytes());
-            if (!closed) {
-
-                sizes.forwarded(next.request());
-                target.forward(next.request(), next.bytes(), take(cost));
+            long cost = (long) next.bytes() + sizes.estimate(next.request());
+            if (!mayStart(cost)) {
+                return;
             }
+            remove(next);
+            sizes.forwarded(next.request());
+            target.forward(next.request(), next.bytes(), take(cost));
+        }
+    }
+
+    private void remove(Waiting first) {
+        waiting.remove();
+        waitingBytes.addAndGet(-first.bytes());
+        allWaitingBytes.addAndGet(-first.bytes());
+    }
+
+    /** Forwards only the acknowledgements: the end of the session must not take back items that the client has. */
+    private void dropAll() {
+        List<Long> received = new ArrayList<>();
+        for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
+            remove(next);
+            Request request = next.request();
+            if (request != null && received.size() < Limits.OUTCOMES_PER_SESSION) {
+                received.addAll(request.getCommand().getAcknowledgedList());
+                received.addAll(request.getAcknowledge().getSequencesList());
+            }
+        }
+        for (int from = 0; from < received.size(); from += ACKNOWLEDGED_AT_ONCE) {
+            List<Long> part = received.subList(from, Math.min(received.size(), from + ACKNOWLEDGED_AT_ONCE));
+            Request request = Request.newBuilder()
+                    .setAcknowledge(Acknowledge.newBuilder().addAllSequences(part))
+                    .build();
+            target.forward(request, request.getSerializedSize(), take(request.getSerializedSize()));
         }
     }
 
@@ -120,12 +158,15 @@ final class RequestWindow {
 
     /**
      * Returns whether the window has room. If no other request is in progress, a request of any cost may start once the
-     * unread results are below the window.
+     * unread results are below the window. A request waits for the share of its session only while others are in
+     * progress, because their release calls {@link #pump}.
      */
     private boolean mayStart(long cost) {
         long unsent = target.unsentBytes();
+        int started = inProgress.get();
         return unsent < WINDOW_BYTES
-                && (inProgress.get() == 0 || inProgressBytes.get() + unsent + cost <= WINDOW_BYTES);
+                && (started == 0 || inProgressBytes.get() + unsent + cost <= WINDOW_BYTES)
+                && (started < FairQueue.SHORT_LANE || target.hasRoom());
     }
 
     void release(long cost) {
@@ -136,7 +177,7 @@ final class RequestWindow {
         }
     }
 
-    /** Drops the requests that wait, and all that are added later. */
+    /** Drops the requests that wait, and all that are added later, except for their acknowledgements. */
     void close() {
         closed = true;
         pump();

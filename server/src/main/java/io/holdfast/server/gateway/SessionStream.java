@@ -215,6 +215,12 @@ final class SessionStream
     }
 
     @Override
+    public boolean hasRoom() {
+        SessionId attached = session;
+        return attached == null || context.router().hasRoom(attached);
+    }
+
+    @Override
     public void failed(RuntimeException failure) {
         LOG.error("request failed session={}", session, failure);
         refuse("The server failed to handle this request. The log of the leader has the cause.", true);

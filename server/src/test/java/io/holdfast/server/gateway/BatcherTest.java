@@ -5,7 +5,6 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.log.LogItem;
@@ -22,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -114,37 +112,6 @@ class BatcherTest {
     }
 
     @Test
-    void longQueries_areSpreadOverEntries() throws InterruptedException {
-        fillFlights();
-        for (int i = 0; i < 5; i++) {
-            batcher.add(page());
-        }
-        batcher.add(work(1));
-
-        apply();
-        assertThat(nextBatch()).as("four pages").isEmpty();
-        apply();
-        assertThat(nextBatch()).as("the fifth page and what came after it").containsExactly(1);
-    }
-
-    @Test
-    void largeAnswersOfManyStreams_areSpreadOverEntries() throws InterruptedException {
-        fillFlights();
-        for (int i = 1; i <= 6; i++) {
-            RequestWindow window = new RequestWindow(null, new ResultSizes(), new AtomicLong());
-            Query.Builder get = Query.newBuilder();
-            get.getDictBuilder().getGetBuilder().getKeyBuilder().setInteger(i);
-            batcher.add(new GatewayRequest.QueryRequest(get.build(), null, 1, new WindowShare(window, 4 << 20)));
-            batcher.add(work(i));
-        }
-
-        apply();
-        assertThat(nextBatch()).containsExactly(1, 2, 3, 4);
-        apply();
-        assertThat(nextBatch()).containsExactly(5, 6);
-    }
-
-    @Test
     void thirdEntryInFlight_waitsUntilItIsFull() throws InterruptedException {
         try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
             wide.start(null);
@@ -159,27 +126,6 @@ class BatcherTest {
 
             assertThat(nextBatch()).containsExactly(3, 4);
         }
-    }
-
-    private static GatewayRequest page() {
-        Query.Builder page = Query.newBuilder();
-        page.getDictBuilder().getPageBuilder().setLimit(10);
-        return new GatewayRequest.QueryRequest(page.build(), null, WORK_BYTES);
-    }
-
-    @Test
-    void cursorRequest_isTheLastOneOfItsEntry() throws InterruptedException {
-        fillFlights();
-        batcher.add(work(1));
-        batcher.add(new GatewayRequest.CursorRequest(7, null, WORK_BYTES));
-        batcher.add(work(2));
-        batcher.add(work(3));
-
-        apply();
-        apply();
-
-        assertThat(nextBatch()).containsExactly(1);
-        assertThat(nextBatch()).containsExactly(2, 3);
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.holdfast.server.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DictCommand;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the number of requests of a stream that are forwarded at the same time. */
@@ -35,6 +37,8 @@ class RequestWindowTest {
     private final AtomicLong all = new AtomicLong();
     private final List<Long> forwarded = new ArrayList<>();
     private final Deque<WindowShare> shares = new ArrayDeque<>();
+    private final List<Long> acknowledged = new ArrayList<>();
+    private boolean hasRoom = true;
     private long unsent;
     private RuntimeException fault;
     private final List<RuntimeException> faults = new ArrayList<>();
@@ -48,6 +52,14 @@ class RequestWindowTest {
                     }
                     forwarded.add(request == null ? -1 : request.getQuery().getId());
                     shares.add(share);
+                    if (request != null) {
+                        acknowledged.addAll(request.getAcknowledge().getSequencesList());
+                    }
+                }
+
+                @Override
+                public boolean hasRoom() {
+                    return hasRoom;
                 }
 
                 @Override
@@ -207,6 +219,41 @@ class RequestWindowTest {
         assertThat(intake.isEmpty()).isTrue();
     }
 
+    @Test
+    void closed_forwardsTheAcknowledgementsOfWhatItDrops() {
+        unsent = 4 * MIB;
+        List<Long> many = LongStream.rangeClosed(1, 1_500).boxed().toList();
+        intake.add(Request.newBuilder()
+                .setCommand(Command.newBuilder().setSequence(2_000).addAllAcknowledged(many))
+                .build());
+        intake.add(query(7));
+        intake.add(Request.newBuilder()
+                .setAcknowledge(Acknowledge.newBuilder().addSequences(1_501))
+                .build());
+        intake.add(null);
+
+        intake.close();
+
+        assertThat(forwarded).as("two requests that only acknowledge").containsExactly(0L, 0L);
+        assertThat(acknowledged)
+                .isEqualTo(LongStream.rangeClosed(1, 1_501).boxed().toList());
+    }
+
+    @Test
+    void sessionWithItsShareOfTheQueue_continuesAsItsRequestsAreApplied() {
+        learn(query(1), 10);
+        hasRoom = false;
+        ask(100);
+        assertThat(forwarded).hasSize(FairQueue.SHORT_LANE);
+
+        shares.poll().release();
+        assertThat(forwarded).hasSize(FairQueue.SHORT_LANE + 1);
+
+        hasRoom = true;
+        shares.poll().release();
+        assertThat(forwarded).hasSize(100).isSorted();
+    }
+
     private static Request dict(DictCommand.Builder command, long sequence) {
         return Request.newBuilder()
                 .setCommand(Command.newBuilder().setSequence(sequence).setDict(command.setObject(7)))
@@ -265,6 +312,11 @@ class RequestWindowTest {
                         count.incrementAndGet();
                         all.countDown();
                         new Thread(share::release).start();
+                    }
+
+                    @Override
+                    public boolean hasRoom() {
+                        return false;
                     }
 
                     @Override

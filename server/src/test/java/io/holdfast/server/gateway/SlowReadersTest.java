@@ -271,6 +271,24 @@ class SlowReadersTest {
         assertThat(gateway.queuedBytes()).isLessThan(QUEUED);
     }
 
+    @Test
+    void streamWithFewRequests_isRead_whileOthersFillTheNode() {
+        for (int i = 0; i < 4; i++) {
+            FakeClient each = new FakeClient();
+            SessionStream of = leader.greet(each);
+            each.ready = false;
+            answer(of, 4);
+            of.onNext(frame(largePut(1)));
+            of.onNext(frame(largePut(2)));
+        }
+        assertThat(gateway.queuedBytes()).isGreaterThan(QUEUED);
+        int requested = client.requested.get();
+
+        stream.onNext(frame(Requests.openValue(1, "v")));
+
+        assertThat(client.requested).hasValue(requested + 1);
+    }
+
     private static Command largePut(long sequence) {
         return Requests.put(sequence, 1, Requests.integer(1), Requests.binary(new byte[MIB]));
     }
