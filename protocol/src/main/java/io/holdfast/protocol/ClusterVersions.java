@@ -43,6 +43,9 @@ public final class ClusterVersions {
     /** Version from which copied references, handles and dead-letter queues end with the grants that they rest on. */
     public static final int REVOCABLE_SHARES = 6;
 
+    /** Version from which an item leaves work for the items behind it, and deferred tasks take turns. */
+    public static final int SHARED_WORK = 6;
+
     /** Highest version that this release supports. */
     public static final int LATEST = QUOTAS;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.rows.BacklogRow;
@@ -115,7 +116,12 @@ final class Backlog {
         void apply(LogItem item, long term) {
             begun = true;
             long before = context.rows().work();
+            if (context.version() >= ClusterVersions.SHARED_WORK) {
+                MetaRow.Builder meta = context.meta();
+                context.limitWork(context.budget().item(before, meta.getItemsReceived() - meta.getItemsApplied()));
+            }
             applier.apply(item, term);
+            context.limitWork(context.budget().items());
             Watch own = watches.peek();
             if (own != null && own.first() <= context.meta().getItemsApplied()) {
                 own.listener().onItem(item, context.rows().work() - before);

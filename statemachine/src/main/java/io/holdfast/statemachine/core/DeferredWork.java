@@ -2,8 +2,10 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.ServedRow;
 import io.holdfast.statemachine.store.Key;
@@ -12,7 +14,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * (SESSION_REMAINS).
  *
  * <p>The rows of each table are processed in the order of their keys, and each gets half of the work that is left, so
- * that a long task does not stop the others.
+ * that a long task does not stop the others. If an entry does not reach all rows that clients wait for, the next one
+ * continues behind them.
  */
 final class DeferredWork {
     /** Maximum rows of one table per entry: each gets half of the work that is left, so nothing remains for more. */
@@ -51,19 +54,29 @@ final class DeferredWork {
             first = key.compareTo(first) < 0 ? key : first;
         }
 
-        List<? extends View.Row<?>> next() {
+        /** Returns the rows from that id on; the first rows if there are none. */
+        List<? extends View.Row<?>> next(long id) {
             if (!possible) {
                 return List.of();
             }
-            Rows all = context.rows();
-            List<? extends View.Row<?>> rows =
-                    all.uncounted(() -> all.scan(table, first, table.key().afterPrefix(), MAX_ROWS_PER_ENTRY));
+            if (id != 0 && table.key(id).compareTo(first) > 0) {
+                List<? extends View.Row<?>> later = scan(table.key(id));
+                if (!later.isEmpty()) {
+                    return later;
+                }
+            }
+            List<? extends View.Row<?>> rows = scan(first);
             if (rows.isEmpty()) {
                 possible = false;
             } else {
                 first = rows.get(0).key();
             }
             return rows;
+        }
+
+        private List<? extends View.Row<?>> scan(Key from) {
+            Rows all = context.rows();
+            return all.uncounted(() -> all.scan(table, from, table.key().afterPrefix(), MAX_ROWS_PER_ENTRY));
         }
     }
 
@@ -101,26 +114,32 @@ final class DeferredWork {
     /** Does this entry's share of the work that clients wait for: ends of sessions and of waits. */
     void resume() {
         long max = context.budget().deferred();
-        each(ends, max, key -> sessionEnds.resume(new SessionId(key.number(0))));
-        each(served, max, key -> serve(new ObjectId(key.number(0))));
+        MetaRow.Builder meta = context.meta();
+        meta.setNextEnding(each(ends, meta.getNextEnding(), max, id -> sessionEnds.resume(new SessionId(id))));
+        meta.setNextServed(each(served, meta.getNextServed(), max, id -> serve(new ObjectId(id))));
     }
 
     /** Removes what ended sessions left behind, for which no client waits, up to that total work. */
     void remove(long maxWork) {
-        each(remains, maxWork, key -> sessionEnds.removeRemains(new SessionId(key.number(0))));
+        each(remains, 0, maxWork, id -> sessionEnds.removeRemains(new SessionId(id)));
     }
 
-    private void each(Pending pending, long maxWork, Consumer<Key> part) {
-        for (View.Row<?> row : pending.next()) {
+    /** Continues the tasks from an id on, and returns the id for the next entry; 0 for the first row. */
+    private long each(Pending pending, long from, long maxWork, LongConsumer part) {
+        List<? extends View.Row<?>> rows = pending.next(from);
+        for (int reached = 1; reached <= rows.size(); reached++) {
+            Key key = rows.get(reached - 1).key();
             long done = context.rows().work();
             context.limitWork(done + Math.max(0, maxWork - done) / 2);
-            if (!context.attempt("deferred " + pending.table + " " + row.key(), () -> part.accept(row.key()))) {
-                drop(pending.table, row.key()); // otherwise every entry would meet the fault again
+            if (!context.attempt("deferred " + pending.table + " " + key, () -> part.accept(key.number(0)))) {
+                drop(pending.table, key); // otherwise every entry would meet the fault again
             }
-            if (context.rows().work() >= maxWork) {
-                return;
+            if (reached == MAX_ROWS_PER_ENTRY
+                    || (reached < rows.size() && context.rows().work() >= maxWork)) {
+                return context.version() >= ClusterVersions.SHARED_WORK ? key.number(0) + 1 : 0;
             }
         }
+        return 0;
     }
 
     private <R extends MessageLite> void drop(Table<R> table, Key key) {

@@ -29,6 +29,9 @@ final class WorkBudget {
      */
     private static final int FIRST_RELEASE = 2_000_000;
 
+    /** Minimum share of an item: enough to end a usual session, or to serve several waiters. */
+    private static final long LEAST_OF_ITEM = 250;
+
     private final long units;
     private final boolean isOfFirstRelease;
 
@@ -71,6 +74,18 @@ final class WorkBudget {
     /** Returns the total work up to which items are applied. */
     long items() {
         return units;
+    }
+
+    /**
+     * Returns the total work up to which one item serves waiters or ends sessions. Later entries continue these tasks,
+     * so that they do not delay the items behind it.
+     *
+     * @param done the units that are done before the item
+     * @param itemsLeft the number of items that are not applied, including this one
+     */
+    long item(long done, long itemsLeft) {
+        long share = Math.max((units - done) / itemsLeft, Math.max(units / 16, LEAST_OF_ITEM));
+        return Math.min(units, done + share);
     }
 
     /** Returns the total work up to which unreachable rows are removed, if {@code done} units are done before. */

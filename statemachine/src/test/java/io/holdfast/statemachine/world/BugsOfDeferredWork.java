@@ -76,8 +76,8 @@ final class BugsOfDeferredWork {
                         "later entries do not continue the end of a session",
                         Set.of(Invariant.NOTHING_LEFT, Invariant.NO_LOST_WAKE_UP, Invariant.SEMANTICS),
                         "core/DeferredWork.java",
-                        "each(ends, max, key -> sessionEnds.resume(new SessionId(key.number(0))));",
-                        ""),
+                        "id -> sessionEnds.resume(new SessionId(id))",
+                        "id -> {}"),
                 SeededBug.of(
                         "the leader is not notified of remaining work",
                         Set.of(Invariant.NOTHING_LEFT, Invariant.SEMANTICS),

@@ -14,10 +14,12 @@ import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.SnapshotView;
@@ -131,11 +133,18 @@ public final class World {
         }
     }
 
+    /** Returns whether the next entry reaches all deferred tasks, instead of those that the last one has left out. */
+    private boolean beginsWithTheFirstTasks() {
+        MetaRow meta = EntryApplier.meta(new SnapshotView(store.rows));
+        return meta.getNextEnding() == 0 && meta.getNextServed() == 0;
+    }
+
     private void step(LogEntry entry) {
         long index = kernel.appliedIndex() + 1;
         ApplyResult applied;
         asked.clear();
-        places = new EntryProgress(entry.getWork() == 0 && areListsShort(entry), this::checkAsked);
+        places = new EntryProgress(
+                entry.getWork() == 0 && areListsShort(entry) && beginsWithTheFirstTasks(), this::checkAsked);
         try {
             applied = kernel.apply(index, world.term, entry, listener());
         } catch (Violation violation) {

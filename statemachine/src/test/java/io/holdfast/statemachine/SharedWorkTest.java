@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.EventParameters;
+import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.event.EventDsl;
+import io.holdfast.statemachine.log.LogItem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests that many long tasks delay a short one by few entries. Version 5 shows that the load would delay it. */
+class SharedWorkTest {
+    private static final int LONG_TASKS = 20;
+    private static final int WAITS = 250;
+    private static final int WORK = 4_000;
+    private static final int BEFORE = ClusterVersions.SHARED_WORK - 1;
+
+    /** Sessions that each wait for their own event. The last one has few waits. */
+    private static final class Load {
+        final Script script;
+        final List<SessionId> sessions = new ArrayList<>();
+        final List<ObjectId> events = new ArrayList<>();
+
+        Load(int version, int waitsOfTheLast) {
+            script = new Script().version(version);
+            Parameters parameters = Parameters.newBuilder()
+                    .setEvent(EventParameters.getDefaultInstance())
+                    .build();
+            for (int i = 0; i <= LONG_TASKS; i++) {
+                SessionId session = script.session("s" + i);
+                ObjectId event = script.openObject(session, "E" + i, parameters);
+                script.applyAll(IntStream.range(0, i < LONG_TASKS ? WAITS : waitsOfTheLast)
+                        .mapToObj(unused -> script.item(session, EventDsl.await(event)))
+                        .toArray(LogItem[]::new));
+                sessions.add(session);
+                events.add(event);
+            }
+            script.work(WORK);
+        }
+
+        SessionId last() {
+            return sessions.get(LONG_TASKS);
+        }
+
+        void setAll() {
+            script.apply(IntStream.rangeClosed(0, LONG_TASKS)
+                    .mapToObj(i -> script.item(sessions.get(i), EventDsl.set(events.get(i))))
+                    .toArray(LogItem[]::new));
+        }
+
+        /** Finishes all work, and returns the number of the last entry that matches, counted from 1. */
+        int lastEntryWith(Predicate<ApplyResult> wanted) {
+            List<ApplyResult> entries = script.finish();
+            return IntStream.rangeClosed(1, entries.size())
+                    .filter(number -> wanted.test(entries.get(number - 1)))
+                    .max()
+                    .orElseThrow();
+        }
+    }
+
+    private static int entriesUntilTheLastIsAnswered(int version, int itsWaits) {
+        Load load = new Load(version, itsWaits);
+        load.setAll();
+        return load.lastEntryWith(entry ->
+                entry.completions().stream().anyMatch(each -> each.session().equals(load.last())));
+    }
+
+    private static int entriesUntilTheLastHasEnded(int version) {
+        Load load = new Load(version, 1);
+        load.script.expire(load.sessions.toArray(SessionId[]::new));
+        return load.lastEntryWith(
+                entry -> entry.ended().stream().anyMatch(each -> each.session().equals(load.last())));
+    }
+
+    @Test
+    void item_behindItemsThatServeManyWaiters_isAppliedSoon() {
+        assertThat(entriesUntilTheLastIsAnswered(ClusterVersions.SHARED_WORK, 0))
+                .isLessThanOrEqualTo(3);
+        assertThat(entriesUntilTheLastIsAnswered(BEFORE, 0)).isGreaterThan(15);
+    }
+
+    @Test
+    void objectWithFewWaiters_isServedBetweenThoseWithMany() {
+        assertThat(entriesUntilTheLastIsAnswered(ClusterVersions.SHARED_WORK, 15))
+                .isLessThanOrEqualTo(15);
+        assertThat(entriesUntilTheLastIsAnswered(BEFORE, 15)).isGreaterThan(15);
+    }
+
+    @Test
+    void smallSession_endsBetweenLargeOnes() {
+        assertThat(entriesUntilTheLastHasEnded(ClusterVersions.SHARED_WORK)).isLessThanOrEqualTo(12);
+        assertThat(entriesUntilTheLastHasEnded(BEFORE)).isGreaterThan(24);
+    }
+}
