@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -35,6 +36,9 @@ final class Fleet {
     private static final Duration START_PATIENCE = Duration.ofMinutes(10);
 
     private static final int BYSTANDERS = 4;
+
+    /** Time that no call of a bystander may take. */
+    private static final long CALL_LIMIT_MILLIS = 1_000;
 
     private record Member(ClientProcess process, Manner manner, int clients) {}
 
@@ -203,11 +207,24 @@ final class Fleet {
                 .forEach(text -> found.merge("a client printed: " + text, 1, Integer::sum));
         List<String> violations = new ArrayList<>();
         found.forEach((text, times) -> violations.add(times == 1 ? text : times + " times: " + text));
+        slowCalls(lines(bystanders)).ifPresent(violations::add);
         running.stream()
                 .filter(member -> !member.process().isAlive())
                 .forEach(member ->
                         violations.add("the client process " + member.process().name() + " ended by itself"));
         return violations;
+    }
+
+    /** Returns the violation in the lines of a {@link BystanderProgram} if calls took too long. */
+    static Optional<String> slowCalls(Stream<String> lines) {
+        LongSummaryStatistics millis = lines.filter(text -> text.startsWith("slow "))
+                .mapToLong(text -> Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)))
+                .filter(each -> each >= CALL_LIMIT_MILLIS)
+                .summaryStatistics();
+        return millis.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(millis.getCount() + " calls of bystanders took " + CALL_LIMIT_MILLIS
+                        + " ms or more, the longest " + millis.getMax() + " ms");
     }
 
     private static Stream<String> lines(ClientProcess process) {

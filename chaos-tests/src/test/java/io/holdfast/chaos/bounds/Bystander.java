@@ -35,6 +35,12 @@ final class Bystander {
         assertThat(faults()).as("the bystander keeps its session and its lock").isEmpty();
     }
 
+    /** Returns the time of its longest call so far. */
+    Duration longestCall() {
+        return Duration.ofNanos(
+                1_000 * process.last("times ").map(event -> event.number(4)).orElse(0L));
+    }
+
     private long operations() {
         return process.last("times ").map(event -> event.number(1)).orElse(0L);
     }

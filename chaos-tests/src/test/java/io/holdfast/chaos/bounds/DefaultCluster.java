@@ -47,6 +47,10 @@ final class DefaultCluster implements AutoCloseable {
         return processes;
     }
 
+    Bystander bystander() {
+        return bystander;
+    }
+
     /** Connects a client in this process. */
     HoldfastClient connect() {
         return HoldfastClient.builder()
