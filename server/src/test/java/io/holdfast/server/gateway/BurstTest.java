@@ -180,6 +180,15 @@ class BurstTest {
     }
 
     @Test
+    void estimates_followTheWorkThatTheStateMachineCounts() {
+        WorkEstimates estimates = leader.gateway.leaderTerm().pace().estimates();
+        bystander.call(number -> Requests.add(number, value, 1));
+        LogItem add = log.get(log.size() - 1);
+
+        assertThat(estimates.of(add)).isBetween(10, new WorkEstimates().of(add) - 1);
+    }
+
+    @Test
     void burst_isCheckedOnlyAsFarAsItsSessionsHaveRoom() {
         sendWaits();
 

@@ -225,7 +225,7 @@ class SlowReadersTest {
                 .build());
         int before = client.frames.size();
         gateway.pulse();
-        eventually("the keep-alive is confirmed", Duration.ofSeconds(10), () -> !gateway.isWaiting());
+        eventually("the keep-alive is confirmed", Duration.ofSeconds(10), gateway::isIdle);
         client.drain();
         assertThat(client.frames.get(before).getKeepAlive().getNonce()).isEqualTo(3);
     }
