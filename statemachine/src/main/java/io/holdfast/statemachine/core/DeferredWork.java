@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * of an object or refuses those of a deleted one (SERVED), and removes what ended sessions leave behind
  * (SESSION_REMAINS).
  *
- * <p>The rows of each table are processed in the order of their keys, and each gets half of the work that is left, so
- * that a long task does not stop the others. If an entry does not reach all rows that clients wait for, the next one
- * continues behind them.
+ * <p>The rows of each table are processed in the order of their keys, and each gets at most half of the work that is
+ * left, so that a long task does not stop the others. If an entry has no full share for each row that clients wait for,
+ * the next entry begins with the first row that had none.
  */
 final class DeferredWork {
-    /** Maximum rows of one table per entry: each gets half of the work that is left, so nothing remains for more. */
+    /** Maximum rows of one table per entry. With more, their shares of the work would be too small. */
     private static final int MAX_ROWS_PER_ENTRY = 16;
 
     private final ApplyContext context;
@@ -126,20 +126,22 @@ final class DeferredWork {
 
     /** Continues the tasks from an id on, and returns the id for the next entry; 0 for the first row. */
     private long each(Pending pending, long from, long maxWork, LongConsumer part) {
+        boolean takesTurns = context.version() >= ClusterVersions.SHARED_WORK;
         List<? extends View.Row<?>> rows = pending.next(from);
-        for (int reached = 1; reached <= rows.size(); reached++) {
-            Key key = rows.get(reached - 1).key();
+        int turns = 0;
+        for (int i = 0; i < rows.size() && (i == 0 || context.rows().work() < maxWork); i++) {
+            Key key = rows.get(i).key();
             long done = context.rows().work();
-            context.limitWork(done + Math.max(0, maxWork - done) / 2);
+            long left = Math.max(0, maxWork - done);
+            long share = takesTurns ? WorkBudget.turn(left, rows.size() - i) : left / 2;
+            context.limitWork(done + share);
             if (!context.attempt("deferred " + pending.table + " " + key, () -> part.accept(key.number(0)))) {
                 drop(pending.table, key); // otherwise every entry would meet the fault again
             }
-            if (reached == MAX_ROWS_PER_ENTRY
-                    || (reached < rows.size() && context.rows().work() >= maxWork)) {
-                return context.version() >= ClusterVersions.SHARED_WORK ? key.number(0) + 1 : 0;
-            }
+            turns += i == 0 || share >= WorkBudget.LEAST_SHARE ? 1 : 0;
         }
-        return 0;
+        boolean isAtEnd = turns == rows.size() && turns < MAX_ROWS_PER_ENTRY;
+        return isAtEnd || !takesTurns ? 0 : rows.get(turns - 1).key().number(0) + 1;
     }
 
     private <R extends MessageLite> void drop(Table<R> table, Key key) {

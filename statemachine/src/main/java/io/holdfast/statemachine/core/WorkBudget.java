@@ -29,8 +29,8 @@ final class WorkBudget {
      */
     private static final int FIRST_RELEASE = 2_000_000;
 
-    /** Minimum share of an item: enough to end a usual session, or to serve several waiters. */
-    private static final long LEAST_OF_ITEM = 250;
+    /** Share of an item or a deferred task that is enough to end a usual session, or to serve several waiters. */
+    static final long LEAST_SHARE = 250;
 
     private final long units;
     private final boolean isOfFirstRelease;
@@ -71,6 +71,11 @@ final class WorkBudget {
         return units * 6 / 10;
     }
 
+    /** Returns the units for the next of several deferred tasks: an equal part of those left, and at most half. */
+    static long turn(long unitsLeft, int tasks) {
+        return Math.min(unitsLeft / 2, Math.max(LEAST_SHARE, unitsLeft / (tasks + 1)));
+    }
+
     /** Returns the total work up to which items are applied. */
     long items() {
         return units;
@@ -84,7 +89,7 @@ final class WorkBudget {
      * @param itemsLeft the number of items that are not applied, including this one
      */
     long item(long done, long itemsLeft) {
-        long share = Math.max((units - done) / itemsLeft, Math.max(units / 16, LEAST_OF_ITEM));
+        long share = Math.max((units - done) / itemsLeft, Math.max(units / 16, LEAST_SHARE));
         return Math.min(units, done + share);
     }
 
