@@ -111,6 +111,7 @@ class BurstsIT {
 
     /** Lets each client open its object, and then make that many calls without waiting. */
     private List<CompletableFuture<?>> burst(int each, Function<HoldfastClient, Supplier<CompletableFuture<?>>> call) {
+        cluster.processes().keepFolder(true); // shows why a burst failed
         return clients.stream().map(call).toList().stream()
                 .flatMap(ofClient -> Stream.generate(ofClient).limit(each))
                 .toList();

@@ -56,7 +56,7 @@ final class FrameQueue {
     }
 
     /**
-     * Returns when the client last read anything, by {@link System#nanoTime}; at first, the time when the stream began.
+     * Returns when the client last read anything, or had nothing to read, by {@link System#nanoTime}.
      */
     long readAt() {
         return readAt;
@@ -193,6 +193,9 @@ final class FrameQueue {
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // guarded by this object
     private void count(long bytes) {
+        if (unsentBytes == 0 && bytes > 0) {
+            readAt = System.nanoTime(); // a client that waited for its turn has not stalled
+        }
         unsentBytes += bytes;
         allUnsentBytes.addAndGet(bytes);
     }

@@ -272,6 +272,19 @@ class SlowReadersTest {
     }
 
     @Test
+    void timeWithoutResults_doesNotCountAsAStall() {
+        client.ready = false;
+        long firstResultAt = System.nanoTime();
+
+        answer(stream, 1);
+        long since = stream.readAt();
+        answer(stream, 1);
+
+        assertThat(since - firstResultAt).isNotNegative();
+        assertThat(stream.readAt()).isEqualTo(since);
+    }
+
+    @Test
     void streamWithFewRequests_isRead_whileOthersFillTheNode() {
         for (int i = 0; i < 4; i++) {
             FakeClient each = new FakeClient();
