@@ -46,6 +46,9 @@ public final class ClusterVersions {
     /** Version from which values can have {@link Fingerprints}. */
     public static final int FINGERPRINTS = 6;
 
+    /** Version from which an item leaves work for the items behind it, and deferred tasks take turns. */
+    public static final int SHARED_WORK = 6;
+
     /** Highest version that this release supports. */
     public static final int LATEST = QUOTAS;
 

@@ -225,7 +225,7 @@ class SlowReadersTest {
                 .build());
         int before = client.frames.size();
         gateway.pulse();
-        eventually("the keep-alive is confirmed", Duration.ofSeconds(10), () -> !gateway.isWaiting());
+        eventually("the keep-alive is confirmed", Duration.ofSeconds(10), gateway::isIdle);
         client.drain();
         assertThat(client.frames.get(before).getKeepAlive().getNonce()).isEqualTo(3);
     }
@@ -269,6 +269,37 @@ class SlowReadersTest {
         assertThat(stalled).filteredOn(each -> each.completed).containsExactly(stalled.get(3));
         assertThat(stalled.get(3).status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(gateway.queuedBytes()).isLessThan(QUEUED);
+    }
+
+    @Test
+    void timeWithoutResults_doesNotCountAsAStall() {
+        client.ready = false;
+        long firstResultAt = System.nanoTime();
+
+        answer(stream, 1);
+        long since = stream.readAt();
+        answer(stream, 1);
+
+        assertThat(since - firstResultAt).isNotNegative();
+        assertThat(stream.readAt()).isEqualTo(since);
+    }
+
+    @Test
+    void streamWithFewRequests_isRead_whileOthersFillTheNode() {
+        for (int i = 0; i < 4; i++) {
+            FakeClient each = new FakeClient();
+            SessionStream of = leader.greet(each);
+            each.ready = false;
+            answer(of, 4);
+            of.onNext(frame(largePut(1)));
+            of.onNext(frame(largePut(2)));
+        }
+        assertThat(gateway.queuedBytes()).isGreaterThan(QUEUED);
+        int requested = client.requested.get();
+
+        stream.onNext(frame(Requests.openValue(1, "v")));
+
+        assertThat(client.requested).hasValue(requested + 1);
     }
 
     private static Command largePut(long sequence) {

@@ -29,6 +29,9 @@ final class WorkBudget {
      */
     private static final int FIRST_RELEASE = 2_000_000;
 
+    /** Share of an item or a deferred task that is enough to end a usual session, or to serve several waiters. */
+    static final long LEAST_SHARE = 250;
+
     private final long units;
     private final boolean isOfFirstRelease;
 
@@ -68,9 +71,26 @@ final class WorkBudget {
         return units * 6 / 10;
     }
 
+    /** Returns the units for the next of several deferred tasks: an equal part of those left, and at most half. */
+    static long turn(long unitsLeft, int tasks) {
+        return Math.min(unitsLeft / 2, Math.max(LEAST_SHARE, unitsLeft / (tasks + 1)));
+    }
+
     /** Returns the total work up to which items are applied. */
     long items() {
         return units;
+    }
+
+    /**
+     * Returns the total work up to which one item serves waiters or ends sessions. Later entries continue these tasks,
+     * so that they do not delay the items behind it.
+     *
+     * @param done the units that are done before the item
+     * @param itemsLeft the number of items that are not applied, including this one
+     */
+    long item(long done, long itemsLeft) {
+        long share = Math.max((units - done) / itemsLeft, Math.max(units / 16, LEAST_SHARE));
+        return Math.min(units, done + share);
     }
 
     /** Returns the total work up to which unreachable rows are removed, if {@code done} units are done before. */
