@@ -95,6 +95,8 @@ final class Leadership implements LeadershipListener {
 
     @Override
     public void leadershipGained(long term, Kernel kernel, ReplicatedLog log) {
+        // before the lock: the term must be able to end while a read hangs
+        List<View.Row<SessionRow>> rows = kernel.view().scan(Tables.SESSIONS, Tables.SESSIONS.key(), Integer.MAX_VALUE);
         synchronized (lock) {
             if (term <= endedTerm || stopping) {
                 return;
@@ -102,8 +104,6 @@ final class Leadership implements LeadershipListener {
             sessionLimit.clear();
             SessionLeases leases = new SessionLeases(graceNanos);
             long now = System.nanoTime();
-            List<View.Row<SessionRow>> rows =
-                    kernel.view().scan(Tables.SESSIONS, Tables.SESSIONS.key(), Integer.MAX_VALUE);
             rows.stream().filter(row -> !row.row().getEnding()).forEach(row -> {
                 SessionId session = new SessionId(row.key().number(0));
                 leases.restore(session, row.row().getTtl(), now);

@@ -55,6 +55,7 @@ final class OpenCursors implements AutoCloseable {
         final long user;
         final StateCursor cursor;
         volatile long usedAt = System.nanoTime();
+        volatile boolean isRead;
 
         Open(SessionStream stream, long user, StateCursor cursor) {
             this.user = user;
@@ -218,9 +219,13 @@ final class OpenCursors implements AutoCloseable {
             close(query.getCursor(), cursor);
             return Answer.getDefaultInstance();
         }
-        Answer answer = cursor.cursor.answer(query, stream.identity.caller());
-        cursor.usedAt = System.nanoTime();
-        return answer;
+        cursor.isRead = true;
+        try {
+            return cursor.cursor.answer(query, stream.identity.caller());
+        } finally {
+            cursor.isRead = false;
+            cursor.usedAt = System.nanoTime();
+        }
     }
 
     /** Closes all cursors of the stream. */
@@ -246,7 +251,10 @@ final class OpenCursors implements AutoCloseable {
         if (open.remove(number, closing)) {
             cursorShares.release(closing.user);
         }
-        closing.cursor.close();
+        // A cursor closes only after its running read, which may hang.
+        if (!closing.isRead || !submit(closing.cursor::close)) {
+            closing.cursor.close();
+        }
     }
 
     @Override

@@ -54,10 +54,14 @@ final class DataFolder implements AutoCloseable {
     private final FileChannel lockChannel;
     private final Properties identity;
 
+    /** Copy of the identity for readers, which must not wait while a write hangs. */
+    private volatile Properties visible;
+
     private DataFolder(Path path, FileChannel lockChannel, Properties identity) {
         this.path = path;
         this.lockChannel = lockChannel;
         this.identity = identity;
+        this.visible = (Properties) identity.clone();
     }
 
     /**
@@ -229,23 +233,29 @@ final class DataFolder implements AutoCloseable {
     }
 
     /** Returns the node with the restored state from which the cluster starts; empty if there is none. */
-    synchronized String restoredOn() {
-        return identity.getProperty(RESTORED_ON, "");
+    String restoredOn() {
+        return visible.getProperty(RESTORED_ON, "");
     }
 
     /** Notes that another node has the first state. This node votes for no log without that state. */
     synchronized void awaitStateOf(String node) throws IOException {
         VoteGuard.restrict(path);
         identity.setProperty(RESTORED_ON, node); // stored together with the members
+        visible = (Properties) identity.clone();
     }
 
     /** Returns the members that this node has stored last. */
-    synchronized PeerSet peerSet() {
-        return new PeerSet(peers(), Long.parseLong(identity.getProperty(PEERS_INDEX, "0")), false);
+    PeerSet peerSet() {
+        Properties now = visible;
+        return new PeerSet(peersIn(now), Long.parseLong(now.getProperty(PEERS_INDEX, "0")), false);
     }
 
     /** Returns the peer ids of the members that this node has stored last; empty if it has not joined yet. */
-    synchronized List<String> peers() {
+    List<String> peers() {
+        return peersIn(visible);
+    }
+
+    private static List<String> peersIn(Properties identity) {
         String peers = identity.getProperty("peers", "");
         return peers.isEmpty() ? List.of() : List.of(peers.split(",", -1));
     }
@@ -254,8 +264,8 @@ final class DataFolder implements AutoCloseable {
      * Returns the id of the cluster that this node belongs to; empty if it has not joined yet, or if the cluster has no
      * id.
      */
-    synchronized String cluster() {
-        return identity.getProperty(CLUSTER_ID, "");
+    String cluster() {
+        return visible.getProperty(CLUSTER_ID, "");
     }
 
     /**
@@ -266,6 +276,7 @@ final class DataFolder implements AutoCloseable {
         if (cluster().isEmpty()) {
             identity.setProperty(CLUSTER_ID, cluster);
             write(path, identity);
+            visible = (Properties) identity.clone();
         }
     }
 
@@ -278,6 +289,7 @@ final class DataFolder implements AutoCloseable {
         identity.setProperty(PEERS_INDEX, Long.toString(index));
         identity.setProperty("peers", String.join(",", peers));
         write(path, identity);
+        visible = (Properties) identity.clone();
     }
 
     private static void close(@Nullable FileChannel channel) {

@@ -180,6 +180,25 @@ class OpenCursorsTest {
     }
 
     @Test
+    void stream_endsWhileAReadOfItsCursorHangs() {
+        long cursor = opened();
+        scans = new CompletableFuture<>();
+        try {
+            cursors.query(
+                    stream,
+                    names(cursor).build(),
+                    new RequestWindow(stream, new ResultSizes(), new AtomicLong()).take(0));
+            eventually("the thread waits", Duration.ofSeconds(30), () -> scans.getNumberOfDependents() > 0);
+
+            assertThat(CompletableFuture.runAsync(() -> cursors.closeAll(stream)))
+                    .succeedsWithin(Duration.ofSeconds(30));
+        } finally {
+            scans.complete(null);
+        }
+        eventually("the cursor is closed", Duration.ofSeconds(30), () -> snapshots.get() == 0);
+    }
+
+    @Test
     void stream_thatWasGoneBefore_keepsNone() {
         stream.refuse("gone", false);
         opened();
