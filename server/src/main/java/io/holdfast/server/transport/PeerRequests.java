@@ -50,6 +50,13 @@ final class PeerRequests implements PeerServer.Handler {
     @Override
     public CompletableFuture<? extends MessageLite> handle(
             FrameSocket.Frame request, Predicate<String> isSender, OptionalLong repliedAt) throws IOException {
+        return request.type() == FrameType.TERM // needs no lock of Ratis
+                ? dispatch(request, isSender, repliedAt)
+                : hooks.admit(() -> dispatch(request, isSender, repliedAt));
+    }
+
+    private CompletableFuture<? extends MessageLite> dispatch(
+            FrameSocket.Frame request, Predicate<String> isSender, OptionalLong repliedAt) throws IOException {
         byte[] body = request.body();
         Sender from = new Sender(isSender);
         return switch (request.type()) {
@@ -156,6 +163,7 @@ final class PeerRequests implements PeerServer.Handler {
         if (request.getEntriesCount() == 0) {
             return server.appendEntriesAsync(request);
         }
+        hooks.beforeEntries(request.getEntriesCount(), request.getSerializedSize());
         beginWrite();
         try {
             return server.appendEntriesAsync(request)
@@ -199,7 +207,9 @@ final class PeerRequests implements PeerServer.Handler {
     }
 
     private StartLeaderElectionReplyProto stand(StartLeaderElectionRequestProto request) throws IOException {
-        return receiver(request.getServerRequest()).getRaftServer().startLeaderElection(request);
+        RaftServer to = receiver(request.getServerRequest()).getRaftServer();
+        hooks.beforeForcedElection();
+        return to.startLeaderElection(request);
     }
 
     private TermIndexProto term(RaftRpcRequestProto request) throws IOException {

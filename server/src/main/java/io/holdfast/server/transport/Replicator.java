@@ -68,6 +68,7 @@ final class Replicator extends LogAppenderBase {
     private final LongConsumer roundTrips;
     private final long heartbeatNanos;
     private final int timeoutMillis;
+    private final long term;
 
     /** The thread of this replicator while it has nothing to send; otherwise null. */
     private volatile @Nullable Thread waiting;
@@ -91,6 +92,13 @@ final class Replicator extends LogAppenderBase {
         this.roundTrips = hooks.roundTrips(follower.getId());
         this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(server.properties().minRpcTimeoutMs() / 2);
         this.timeoutMillis = 2 * electionMax;
+        this.term = server.getInfo().getCurrentTerm();
+    }
+
+    /** Returns false also after a resignation. Ratis needs its lock to step down, and a hung write may hold it. */
+    @Override
+    public boolean isRunning() {
+        return super.isRunning() && !hooks.hasResigned(term);
     }
 
     @Override

@@ -98,7 +98,7 @@ final class SocketTransport implements RaftServerRpc {
                     "no address for the peer " + header.getReplyId().toStringUtf8());
         }
         try (PeerLink link = new PeerLink(() -> hooks.addressOf(peer), hooks.tls(), TIMEOUT_MILLIS)) {
-            return link.call(type, request, TIMEOUT_MILLIS);
+            return link.call(type, request, Math.max(TIMEOUT_MILLIS, type == FrameType.VOTE ? hooks.voteMillis() : 0));
         }
     }
 

@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /** Decisions and reports that the transport leaves to the node. Implementations must be safe for any thread. */
 public interface TransportHooks {
@@ -38,6 +39,27 @@ public interface TransportHooks {
 
     /** Passes another node's request for a vote to the server, or throws if this node may not vote for it. */
     RequestVoteReplyProto receiveVote(RequestVoteRequestProto request, VoteRequests server) throws IOException;
+
+    /** Prepares for an election that the leader has requested, or throws if this node may not be elected. */
+    default void beforeForcedElection() throws IOException {}
+
+    /** Returns the milliseconds for which a candidate waits for a vote. */
+    default int voteMillis() {
+        return 0;
+    }
+
+    /** Returns whether this node must send nothing more as the leader of a term. It does not block. */
+    default boolean hasResigned(long term) {
+        return false;
+    }
+
+    /** Runs a request of another node that can wait for the disk, or throws if too many wait. */
+    default <T> T admit(CheckedSupplier<T, IOException> request) throws IOException {
+        return request.get();
+    }
+
+    /** Throws if this node must not accept these entries from the leader. It may wait before that. */
+    default void beforeEntries(int entries, int bytes) throws IOException {}
 
     /** Reports that the leader of a term had this commit index at a {@link System#nanoTime} of this node, or later. */
     void leaderReported(long term, long committed, long nanos);
