@@ -7,6 +7,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.MemberDisks;
+import io.holdfast.server.metrics.DiskReading;
 import io.holdfast.server.raft.FileTrees;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.Kernel;
@@ -21,6 +22,8 @@ final class StatusReport {
     private final DiskGuard disk;
     private final MemberDisks memberDisks;
     private final Supplier<@Nullable RaftNode> raft;
+    private final DiskReading reading;
+    private volatile NodeStatus sizes = NodeStatus.getDefaultInstance();
 
     StatusReport(
             NodeConfig config,
@@ -35,12 +38,25 @@ final class StatusReport {
         this.disk = disk;
         this.memberDisks = memberDisks;
         this.raft = raft;
+        this.reading = new DiskReading("sizes-" + config.self().name(), this::readSizes);
+    }
+
+    private void readSizes() {
+        RaftNode now = raft.get();
+        sizes = NodeStatus.newBuilder()
+                .setDiskUsedBytes(FileTrees.bytes(config.self().data()))
+                .setDiskFreeBytes(disk.freeBytes())
+                .setStoreBytes(FileTrees.bytes(config.self().data().resolve("store")))
+                .setLogBytes(now == null ? 0 : now.logBytes())
+                .build();
     }
 
     NodeStatus create() {
+        RaftNode now = raft.get();
+        reading.refresh(now != null && now.stalls().isStalled());
         Runtime runtime = Runtime.getRuntime();
         boolean serving = gateway.leaderTerm() != null;
-        NodeStatus.Builder status = NodeStatus.newBuilder()
+        NodeStatus.Builder status = sizes.toBuilder()
                 .setCluster(config.cluster())
                 .setClusterId(node.cluster())
                 .setNode(config.self().name())
@@ -48,9 +64,6 @@ final class StatusReport {
                 .setServing(serving)
                 .setConnections(gateway.connections())
                 .addAllMembers(node.members())
-                .setDiskUsedBytes(FileTrees.bytes(config.self().data()))
-                .setDiskFreeBytes(disk.freeBytes())
-                .setStoreBytes(FileTrees.bytes(config.self().data().resolve("store")))
                 .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
                 .setHeapMaxBytes(runtime.maxMemory())
                 .setProcessId(ProcessHandle.current().pid())
@@ -59,7 +72,6 @@ final class StatusReport {
                 .addAllLowDisks(memberDisks.lowNodes())
                 .setNotReady(node.notReady());
         leader(status, serving);
-        RaftNode now = raft.get();
         if (now != null) {
             progress(status, now);
         }
@@ -83,7 +95,7 @@ final class StatusReport {
                 .setSnapshotIndex(raft.snapshotIndex())
                 .addAllMembership(raft.progress().members())
                 .setLogEnd(raft.logEnd())
-                .setLogBytes(raft.logBytes());
+                .setStalled(raft.stalls().isStalled());
         Kernel kernel = raft.kernel();
         if (kernel != null) {
             status.setRevision(kernel.revision())

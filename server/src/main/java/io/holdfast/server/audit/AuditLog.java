@@ -6,6 +6,8 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.config.TlsConfig;
+import io.holdfast.server.metrics.DiskWaits;
+import io.holdfast.server.metrics.WaitTracker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -35,6 +37,7 @@ public final class AuditLog implements AutoCloseable {
     private final ThreadPoolExecutor writer;
     private final Counter refused;
     private final Counter lost;
+    private final WaitTracker writes;
 
     /** True while the files cannot be written, so that the failure is logged once. Only the thread uses it. */
     private boolean failing;
@@ -55,6 +58,7 @@ public final class AuditLog implements AutoCloseable {
         this.lost = Counter.builder("holdfast.audit.lost")
                 .description("Audit events that were not written")
                 .register(metrics);
+        this.writes = DiskWaits.register(metrics, "audit", System::nanoTime);
         this.writer = new ThreadPoolExecutor(
                 1,
                 1,
@@ -101,6 +105,7 @@ public final class AuditLog implements AutoCloseable {
 
     private void write(SharedAuditFile file, String owner, AuditEvent event) {
         shares.remove(owner);
+        WaitTracker.Wait wait = writes.begin();
         try {
             file.append(owner, event);
             failing = false;
@@ -110,6 +115,8 @@ public final class AuditLog implements AutoCloseable {
                 LOG.error("audit log not written cause={}", e.toString());
             }
             failing = true;
+        } finally {
+            wait.end();
         }
     }
 

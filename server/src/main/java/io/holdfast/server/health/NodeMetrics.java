@@ -7,11 +7,13 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.MemberDisks;
+import io.holdfast.server.metrics.DiskReading;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.StateHashService;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.store.StoreStatistics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -37,6 +39,11 @@ public final class NodeMetrics implements AutoCloseable {
     private final List<Runnable> updates = new CopyOnWriteArrayList<>();
 
     private volatile @Nullable StateMetrics state;
+
+    // Values that need the disk or the store. They keep their last values while either hangs.
+    private volatile double freeBytes = Double.NaN;
+    private volatile double logBytes = Double.NaN;
+    private volatile StoreStatistics statistics = StoreStatistics.NONE;
 
     /** Registers the metrics that exist before Raft starts. */
     public NodeMetrics(NodeConfig config, PrometheusMeterRegistry registry, Supplier<String> notReady) {
@@ -66,7 +73,8 @@ public final class NodeMetrics implements AutoCloseable {
         flag("leader", "this node leads and serves sessions", () -> gateway.leaderTerm() != null);
         gauge("connections", "Open session streams", gateway::connections);
         gauge("queued.bytes", "Requests that are in no entry yet", gateway::queuedBytes);
-        gauge("disk.free.bytes", "Free space on the volume of the data folder", disk::freeBytes);
+        gauge("disk.free.bytes", "Free space on the volume of the data folder", () -> freeBytes);
+        flag("stalled", "an operation on the disk of this node makes no progress", raft.stalls()::isStalled);
         flag("disk.low", "the disk of this node is low", disk::isLow);
         gauge(
                 "disk.low.members",
@@ -87,7 +95,19 @@ public final class NodeMetrics implements AutoCloseable {
                         "Time since the last response of the peer",
                         peer -> peer.getLastContactMillis() / 1e3);
         updates.add(() -> peers.set(raft.progress().followers()));
-        state = new StateMetrics(registry, raft, config.meteredQueues());
+        state = watchDisk(raft, disk);
+    }
+
+    private StateMetrics watchDisk(RaftNode raft, DiskGuard disk) {
+        StateMetrics ofState = new StateMetrics(registry, raft, config.meteredQueues());
+        DiskReading reading = new DiskReading("gauges-" + config.self().name(), () -> {
+            freeBytes = (double) disk.freeBytes();
+            logBytes = (double) raft.logBytes();
+            statistics = raft.storeStatistics();
+            ofState.update();
+        });
+        updates.add(() -> reading.refresh(raft.stalls().isStalled()));
+        return ofState;
     }
 
     private void log(RaftNode raft) {
@@ -101,28 +121,19 @@ public final class NodeMetrics implements AutoCloseable {
                 () -> raft.info().getLastAppliedIndex());
         gauge("snapshot.index", "Index of the last snapshot", raft::snapshotIndex);
         gauge("unsnapped.bytes", "Bytes that were applied since the last snapshot", raft.sinceSnapshot()::bytes);
-        gauge("log.bytes", "Size of the Raft log on disk", raft::logBytes);
+        gauge("log.bytes", "Size of the Raft log on disk", () -> logBytes);
     }
 
     private void store(RaftNode raft) {
         gauge("sessions", "Open sessions", () -> read(raft, Kernel::sessionCount));
         gauge("cluster.version", "Cluster version in the state of this node", () -> read(raft, Kernel::version));
-        gauge(
-                "store.file.bytes",
-                "Size of the files of RocksDB",
-                () -> raft.storeStatistics().fileBytes());
-        gauge(
-                "store.memory.bytes",
-                "Memtables and block cache of RocksDB",
-                () -> raft.storeStatistics().memoryBytes());
+        gauge("store.file.bytes", "Size of the files of RocksDB", () -> statistics.fileBytes());
+        gauge("store.memory.bytes", "Memtables and block cache of RocksDB", () -> statistics.memoryBytes());
         gauge(
                 "store.pending.compaction.bytes",
                 "Data that RocksDB still has to compact",
-                () -> raft.storeStatistics().pendingCompactionBytes());
-        FunctionCounter.builder(
-                        "holdfast.store.stalls",
-                        raft,
-                        node -> node.storeStatistics().stalls())
+                () -> statistics.pendingCompactionBytes());
+        FunctionCounter.builder("holdfast.store.stalls", this, metrics -> metrics.statistics.stalls())
                 .description("Times that RocksDB has delayed or stopped writes")
                 .register(registry);
     }
@@ -145,7 +156,6 @@ public final class NodeMetrics implements AutoCloseable {
         updates.forEach(Runnable::run);
         StateMetrics ofState = state;
         if (ofState != null) {
-            ofState.update();
             ofState.showQueues(policy, user);
         }
         return registry.scrape(contentType);

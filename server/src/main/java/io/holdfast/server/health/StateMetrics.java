@@ -38,7 +38,7 @@ final class StateMetrics {
     private final LabelledGauges<Inspection> queues;
     private final AtomicLong waiters = new AtomicLong();
     private final AtomicLong oldestNanos = new AtomicLong();
-    private List<Inspection> inspected = List.of();
+    private volatile List<Inspection> inspected = List.of();
     private List<Inspection> shown = List.of();
     private long nextAt = System.nanoTime();
 

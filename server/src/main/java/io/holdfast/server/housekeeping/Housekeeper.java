@@ -28,6 +28,8 @@ public final class Housekeeper implements AutoCloseable {
     private final Ticker ticks;
     private final ScheduledExecutorService slowTicks;
     private final Ticker probes;
+    private final StallWatch stallWatch;
+    private final Ticker stalls;
     private final ScheduledExecutorService disks;
 
     public Housekeeper(
@@ -37,6 +39,7 @@ public final class Housekeeper implements AutoCloseable {
             DiskGuard disk,
             MemberDisks memberDisks,
             LeaderProbe probe,
+            StallWatch stallWatch,
             Runnable noteMembership,
             Watchdog watchdog) {
         this.raft = raft;
@@ -51,11 +54,14 @@ public final class Housekeeper implements AutoCloseable {
         this.slowTicks = Executors.newSingleThreadScheduledExecutor(
                 task -> daemon(task, "slow-ticks-" + config.self().name()));
         this.probes = new Ticker("probes-" + config.self().name(), probe::tick);
+        this.stallWatch = stallWatch;
+        this.stalls = new Ticker("stalls-" + config.self().name(), stallWatch::tick);
         this.disks = Executors.newSingleThreadScheduledExecutor(
                 task -> daemon(task, "disks-" + config.self().name()));
         gateway.afterEachEntry(ticks::shortenPause);
         ticks.start();
         probes.start();
+        stalls.start();
         ScheduledFuture<?> unused = slowTicks.scheduleWithFixedDelay(
                 safely(this::slowTick), SLOW_TICK_MILLIS, SLOW_TICK_MILLIS, TimeUnit.MILLISECONDS);
 
@@ -83,6 +89,7 @@ public final class Housekeeper implements AutoCloseable {
     }
 
     private void watchOthers() {
+        stallWatch.logChange();
         if (gateway.leaderTerm() == null) {
             memberDisks.clear();
             watchdog.checkMembership();
@@ -113,6 +120,7 @@ public final class Housekeeper implements AutoCloseable {
         ticks.close();
         slowTicks.shutdownNow();
         probes.close();
+        stalls.close();
         disks.shutdownNow();
     }
 }

@@ -17,12 +17,14 @@ public final class ApplyMetrics {
     private final MeterRegistry registry;
     private final Timer applied;
     private final SnapshotMetrics snapshots;
+    private final DiskWaits waits;
     private final AtomicLong backlog = new AtomicLong();
 
     public ApplyMetrics(MeterRegistry registry) {
         this.registry = registry;
         applied = LatencyTimers.register(registry, "holdfast.apply", "Time to apply one log entry");
         snapshots = new SnapshotMetrics(registry);
+        waits = new DiskWaits(registry, System::nanoTime);
         Gauge.builder("holdfast.apply.backlog", backlog, AtomicLong::get)
                 .description("Items that later log entries must still apply")
                 .register(registry);
@@ -40,6 +42,10 @@ public final class ApplyMetrics {
 
     public SnapshotMetrics snapshots() {
         return snapshots;
+    }
+
+    public DiskWaits waits() {
+        return waits;
     }
 
     /** Returns the receiver of the nanoseconds that a member takes to confirm entries. */

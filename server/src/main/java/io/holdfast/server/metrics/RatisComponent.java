@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Timer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,7 @@ final class RatisComponent implements RatisMetricRegistry {
 
     private final MetricRegistryInfo info;
     private final MeterRegistry registry;
+    private final WaitTracker logTasks;
     private final Map<String, Timekeeper> timers = new ConcurrentHashMap<>();
     private final Map<String, LongCounter> counters = new ConcurrentHashMap<>();
     private final Map<String, Gauge> gauges = new ConcurrentHashMap<>();
@@ -47,7 +49,8 @@ final class RatisComponent implements RatisMetricRegistry {
         }
     }
 
-    RatisComponent(MetricRegistryInfo info, MeterRegistry registry) {
+    RatisComponent(MetricRegistryInfo info, MeterRegistry registry, WaitTracker logTasks) {
+        this.logTasks = logTasks;
         this.info = info;
         this.registry = registry;
     }
@@ -56,11 +59,27 @@ final class RatisComponent implements RatisMetricRegistry {
     public Timekeeper timer(String name) {
         return timers.computeIfAbsent(name, absent -> {
             Timer timer = LatencyTimers.register(registry, nameOf(name), DESCRIPTION, tags(name));
-            return () -> {
-                Timer.Sample sample = Timer.start(registry);
-                return () -> sample.stop(timer);
-            };
+            return isLogTask(name) ? () -> beginLogTask(timer) : () -> begin(timer);
         });
+    }
+
+    /** Returns whether a timer encloses a task of the thread that writes the log. Each access to its files is one. */
+    private boolean isLogTask(String name) {
+        return info.getMetricsComponentName().equals("log_worker") && name.endsWith("ExecutionTime");
+    }
+
+    private Timekeeper.Context begin(Timer timer) {
+        Timer.Sample sample = Timer.start(registry);
+        return () -> sample.stop(timer);
+    }
+
+    private Timekeeper.Context beginLogTask(Timer timer) {
+        WaitTracker.Wait wait = logTasks.begin();
+        return () -> {
+            long nanos = wait.end();
+            timer.record(nanos, TimeUnit.NANOSECONDS);
+            return nanos;
+        };
     }
 
     @Override

@@ -20,16 +20,18 @@ import org.apache.ratis.util.TimeDuration;
  * once for each process. Its default implementation has only percentiles, which cannot be added for several nodes.
  */
 public final class RatisMetrics extends MetricRegistries {
-    private static final Map<String, MeterRegistry> NODES = new ConcurrentHashMap<>();
+    private static final Map<String, Sink> NODES = new ConcurrentHashMap<>();
 
     private final Map<MetricRegistryInfo, RatisComponent> components = new ConcurrentHashMap<>();
+
+    private record Sink(MeterRegistry registry, WaitTracker logTasks) {}
 
     /** Creates the service. Ratis calls this constructor by reflection. */
     public RatisMetrics() {}
 
-    /** Sets the registry of a Raft peer. Must be called before the peer starts. */
-    public static void attach(String peer, MeterRegistry registry) {
-        NODES.put(peer, registry);
+    /** Sets the receivers of the measurements of a Raft peer. Must be called before the peer starts. */
+    public static void attach(String peer, MeterRegistry registry, DiskWaits waits) {
+        NODES.put(peer, new Sink(registry, waits.of(DiskWaits.Part.LOG)));
     }
 
     /** Removes the metrics of a Raft peer that has stopped. */
@@ -42,15 +44,19 @@ public final class RatisMetrics extends MetricRegistries {
 
     @Override
     public RatisMetricRegistry create(MetricRegistryInfo info) {
-        return components.computeIfAbsent(info, absent -> new RatisComponent(info, registryOf(info)));
+        return components.computeIfAbsent(info, absent -> {
+            Sink sink = sinkOf(info);
+            return new RatisComponent(info, sink.registry(), sink.logTasks());
+        });
     }
 
-    private static MeterRegistry registryOf(MetricRegistryInfo info) {
+    private static Sink sinkOf(MetricRegistryInfo info) {
         return NODES.entrySet().stream()
                 .filter(node -> info.getPrefix().startsWith(node.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .orElseGet(CompositeMeterRegistry::new); // discards all measurements
+                // discards all measurements
+                .orElseGet(() -> new Sink(new CompositeMeterRegistry(), new WaitTracker(System::nanoTime)));
     }
 
     @Override

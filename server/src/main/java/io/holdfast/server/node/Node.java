@@ -26,6 +26,7 @@ import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.Housekeeper;
 import io.holdfast.server.housekeeping.LeaderProbe;
 import io.holdfast.server.housekeeping.MemberDisks;
+import io.holdfast.server.housekeeping.StallWatch;
 import io.holdfast.server.housekeeping.Watchdog;
 import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.metrics.ApplyMetrics;
@@ -214,7 +215,8 @@ public final class Node implements AutoCloseable {
     }
 
     private void startRaft(List<String> members) throws IOException {
-        RatisMetrics.attach(folder.peerId().toString(), metrics);
+        ApplyMetrics applying = new ApplyMetrics(metrics);
+        RatisMetrics.attach(folder.peerId().toString(), metrics, applying.waits());
         RaftNode started = RaftNode.start(
                 config,
                 security.tls().raft(),
@@ -224,7 +226,7 @@ public final class Node implements AutoCloseable {
                 folder.path(),
                 fatalErrors,
                 gateway.leadership(),
-                new ApplyMetrics(metrics));
+                applying);
         synchronized (this) {
             if (closed) {
                 started.close();
@@ -239,6 +241,7 @@ public final class Node implements AutoCloseable {
                     disk,
                     memberDisks,
                     LeaderProbe.of(config, started, peers),
+                    new StallWatch(config, started, peers, gateway.leadership(), this::updateHealth),
                     this::updateState,
                     new Watchdog(started, gateway, membership::problem, membership::otherCluster, fatalErrors));
         }
@@ -283,6 +286,9 @@ public final class Node implements AutoCloseable {
     private void updateState() {
         view.noteMembership();
         security.policy().update();
+    }
+
+    private void updateHealth() {
         grpcHealth.update(notReady().isEmpty(), isServing());
     }
 

@@ -119,7 +119,9 @@ public final class NodeView implements NodeInfo {
                 // must be read last: the folder never contains peers without the id of their cluster
                 .setClusterId(cluster());
         if (now != null) {
-            identity.setLogEnd(now.logEnd());
+            identity.setLogEnd(now.logEnd())
+                    .setSlowestDiskMillis(
+                            TimeUnit.NANOSECONDS.toMillis(now.stalls().slowestNanos()));
         }
         return identity.build();
     }
@@ -151,6 +153,13 @@ public final class NodeView implements NodeInfo {
     }
 
     private String notReady(RaftNode raft) {
+        String stall = raft.stalls().reason();
+        if (!stall.isEmpty()) {
+            return stall;
+        }
+        if (raft.hasResigned()) {
+            return "resigned as the leader, because the disk made no progress";
+        }
         if (raft.leader() == null) {
             return raft.votes().isRestricted()
                     ? "no leader is known; the log of this node is incomplete after a crash or a restore, so it votes only when all"
@@ -195,6 +204,7 @@ public final class NodeView implements NodeInfo {
         RaftNode now = raft.get();
         return now != null
                 && now.isMember()
+                && !now.stalls().isStalled() // it may never learn the result
                 && !now.followsLeader(LeaderProbe.missedHeartbeat(config.raft().electionMin()));
     }
 

@@ -21,11 +21,11 @@ public final class Candidacy {
 
     /**
      * Returns the last entry of this node's log. Returns null if this node must not be elected, because its log may
-     * have a gap.
+     * have a gap, or because its disk makes no progress.
      */
     public @Nullable TermIndex lastEntry() {
         TermIndex last = LogEnds.entry(raft.logEnd());
-        return raft.votes().allows(last) ? last : null;
+        return raft.votes().allows(last) && raft.hooks().elections().isEligible() ? last : null;
     }
 
     /**
@@ -38,6 +38,7 @@ public final class Candidacy {
             return;
         }
         try {
+            raft.hooks().beforeForcedElection();
             raft.server()
                     .startLeaderElection(RaftProtos.StartLeaderElectionRequestProto.newBuilder()
                             .setServerRequest(RaftProtos.RaftRpcRequestProto.newBuilder()

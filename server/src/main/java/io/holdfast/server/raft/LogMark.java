@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import com.google.common.collect.Comparators;
+import io.holdfast.server.metrics.DiskWaits;
+import io.holdfast.server.metrics.WaitTracker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,18 +28,25 @@ import org.slf4j.LoggerFactory;
  * <p>Applied entries are a lower bound, because Ratis commits an entry on a node only after the node's own log contains
  * it durably, and because no leader truncates committed entries. The file is overwritten in place, within one sector,
  * so after a power loss it has its new content or the previous one.
+ *
+ * <p>The mark is also written once a second if it has not changed. So a node without a leader, whose log is idle, knows
+ * how long its syncs take and whether its disk hangs.
  */
 public final class LogMark implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogMark.class);
     private static final String FILE = "log-mark";
     private static final long PERIOD_MILLIS = 100;
+    private static final int PERIODS_PER_PROBE = 10;
 
     private final FileChannel file;
     private final Supplier<TermIndex> applied;
     private final ScheduledExecutorService schedule;
+    private final DiskWaits waits;
     private TermIndex written;
+    private int idlePeriods = PERIODS_PER_PROBE;
 
-    private LogMark(FileChannel file, TermIndex written, Supplier<TermIndex> applied, String node) {
+    private LogMark(FileChannel file, TermIndex written, Supplier<TermIndex> applied, String node, DiskWaits waits) {
+        this.waits = waits;
         this.file = file;
         this.written = written;
         this.applied = applied;
@@ -89,26 +99,35 @@ public final class LogMark implements AutoCloseable {
      *
      * @param applied returns the last applied entry; a thread of the mark calls it
      */
-    static LogMark follow(Path dataFolder, String node, Supplier<TermIndex> applied) throws IOException {
+    static LogMark follow(Path dataFolder, String node, Supplier<TermIndex> applied, DiskWaits waits)
+            throws IOException {
         create(dataFolder);
         TermIndex written = read(dataFolder);
         LogMark mark = new LogMark(
-                FileChannel.open(dataFolder.resolve(FILE), StandardOpenOption.WRITE), written, applied, node);
+                FileChannel.open(dataFolder.resolve(FILE), StandardOpenOption.WRITE), written, applied, node, waits);
         ScheduledFuture<?> unused =
-                mark.schedule.scheduleWithFixedDelay(mark::update, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                mark.schedule.scheduleWithFixedDelay(mark::tick, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         return mark;
     }
 
-    private synchronized void update() {
-        TermIndex now = applied.get();
-        if (now.compareTo(written) <= 0 || !file.isOpen()) {
+    private synchronized void tick() {
+        update(++idlePeriods >= PERIODS_PER_PROBE);
+    }
+
+    private synchronized void update(boolean isProbe) {
+        TermIndex now = Comparators.max(written, applied.get());
+        if ((now.equals(written) && !isProbe) || !file.isOpen()) {
             return;
         }
+        idlePeriods = 0;
+        WaitTracker.Wait wait = waits.of(DiskWaits.Part.MARK).begin();
         try {
             write(file, now);
             written = now;
         } catch (IOException e) { // the old mark stays a lower bound
             LOG.warn("log mark not written; will retry entry={} cause={}", now, e.toString());
+        } finally {
+            waits.synced(wait.end());
         }
     }
 
@@ -125,7 +144,7 @@ public final class LogMark implements AutoCloseable {
     @Override
     public void close() throws IOException {
         schedule.shutdown();
-        update();
+        update(false);
         synchronized (this) {
             file.close();
         }

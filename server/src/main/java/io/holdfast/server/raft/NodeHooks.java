@@ -4,9 +4,12 @@ package io.holdfast.server.raft;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.TransportHooks;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -16,16 +19,44 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.function.CheckedSupplier;
 
-/** Connects the transport to the configuration, the {@link VoteGuard} and the metrics of a node. */
+/** Connects the transport to the configuration, the rules of elections, and the metrics of a node. */
 record NodeHooks(
         NodeConfig config,
         Optional<PortTls> tls,
         VoteGuard guard,
         FollowerTracker followers,
         PeerReports reports,
-        ApplyMetrics metrics)
+        ApplyMetrics metrics,
+        Elections elections,
+        CandidateTimeout timeout,
+        RequestLimit requests)
         implements TransportHooks {
+    private static final Duration REQUEST_PATIENCE = Duration.ofSeconds(1);
+
+    /** @param folder the data folder */
+    static NodeHooks of(
+            NodeConfig config,
+            Optional<PortTls> tls,
+            Path folder,
+            GroupFolder group,
+            FollowerTracker followers,
+            Stalls stalls,
+            ApplyMetrics metrics) {
+        Elections elections = new Elections(config.raft().electionMax(), stalls, System::nanoTime);
+        return new NodeHooks(
+                config,
+                tls,
+                new VoteGuard(folder, group.log()),
+                followers,
+                new PeerReports(),
+                metrics,
+                elections,
+                new CandidateTimeout(RaftSettings.of(config, group.storage()), elections::extraNanos),
+                new RequestLimit(metrics.waits().of(DiskWaits.Part.REQUESTS), stalls, REQUEST_PATIENCE));
+    }
+
     @Override
     public Endpoint listenAddress() {
         return config.self().raft();
@@ -45,10 +76,53 @@ record NodeHooks(
     public RequestVoteReplyProto sendVote(RequestVoteRequestProto request, TransportHooks.VoteRequests link)
             throws IOException {
         requireAllowed(request);
+        requireEligible();
+        elections.observe(request.getCandidateTerm(), false);
         if (!request.getPreVote()) {
             guard.sync();
+            return link.request(request);
         }
-        return link.request(request);
+        if (elections.isUnderWay()) {
+            throw new IOException("the election of term " + request.getCandidateTerm() + " may still succeed");
+        }
+        RequestVoteReplyProto reply = link.request(request);
+        if (reply.getServerReply().getSuccess()) { // not earlier: a pre-vote needs no sync
+            timeout.extend();
+        }
+        return reply;
+    }
+
+    @Override
+    public void beforeForcedElection() throws IOException {
+        requireEligible();
+        timeout.extend();
+    }
+
+    private void requireEligible() throws IOException {
+        if (!elections.isEligible()) {
+            throw new IOException("this node does not stand for election, because its disk makes no progress");
+        }
+    }
+
+    @Override
+    public int voteMillis() {
+        return (int)
+                config.raft().electionMax().plusNanos(elections.extraNanos()).toMillis();
+    }
+
+    @Override
+    public boolean hasResigned(long term) {
+        return elections.hasResigned(term);
+    }
+
+    @Override
+    public <T> T admit(CheckedSupplier<T, IOException> request) throws IOException {
+        return requests.run(request);
+    }
+
+    @Override
+    public void beforeEntries(int entries, int bytes) throws IOException {
+        requests.accept(entries, bytes);
     }
 
     @Override

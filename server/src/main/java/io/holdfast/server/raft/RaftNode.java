@@ -46,7 +46,8 @@ public final class RaftNode implements AutoCloseable {
     private final RaftServer.Division division;
     private final MemberProgress progress;
     private final GroupFolder group;
-    private final VoteGuard votes;
+    private final NodeHooks hooks;
+    private final Stalls stalls;
     private final LogMark mark;
     private final PeerReports reports;
     /** A new id for each start: Ratis answers a known pair of client and call from its cache. */
@@ -55,14 +56,16 @@ public final class RaftNode implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
     private final SnapshotWriter snapshots;
 
-    private RaftNode(RaftServer server, GroupFolder group, ReplicatedState state, NodeHooks hooks, LogMark mark)
+    private RaftNode(
+            RaftServer server, GroupFolder group, ReplicatedState state, NodeHooks hooks, LogMark mark, Stalls stalls)
             throws IOException {
         this.server = server;
         this.state = state;
         this.division = server.getDivision(group.id());
         this.progress = new MemberProgress(division);
         this.group = group;
-        this.votes = hooks.guard();
+        this.hooks = hooks;
+        this.stalls = stalls;
         this.reports = hooks.reports();
         this.mark = mark;
         this.snapshots = new SnapshotWriter(division, group, state, progress);
@@ -95,20 +98,21 @@ public final class RaftNode implements AutoCloseable {
                 listener,
                 metrics,
                 config.limits().counts().stateHashes());
-        VoteGuard votes = new VoteGuard(folder, group.log());
-        NodeHooks hooks = new NodeHooks(config, tls, votes, state.followers(), new PeerReports(), metrics);
+        Stalls stalls = new Stalls(metrics.waits(), config.raft().electionMax());
+        NodeHooks hooks = NodeHooks.of(config, tls, folder, group, state.followers(), stalls, metrics);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(self)
                 .setGroup(RaftGroup.valueOf(group.id(), peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setProperties(RaftSettings.of(config, group.storage()))
+                .setProperties(hooks.timeout())
                 .setParameters(SocketRpc.parameters(hooks))
                 .setStateMachine(state)
                 .build();
         try {
+            hooks.timeout().attach(server.getDivision(group.id()));
             server.start();
-            LogMark mark = LogMark.follow(folder, self.toString(), state::getLastAppliedTermIndex);
-            return new RaftNode(server, group, state, hooks, mark);
+            LogMark mark = LogMark.follow(folder, self.toString(), state::getLastAppliedTermIndex, metrics.waits());
+            return new RaftNode(server, group, state, hooks, mark, stalls);
         } catch (IOException | RuntimeException e) {
             server.close();
             state.close(); // Ratis does not close it if the start fails
@@ -201,11 +205,39 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns the guard that checks the votes of this node. */
     public VoteGuard votes() {
-        return votes;
+        return hooks.guard();
+    }
+
+    NodeHooks hooks() {
+        return hooks;
+    }
+
+    public Stalls stalls() {
+        return stalls;
+    }
+
+    /** Notes the progress of elections and of applying. Always the same thread calls this method, periodically. */
+    public void noteProgress() {
+        hooks.elections().observe(info().getCurrentTerm(), info().getLeaderId() != null);
+        long applied = info().getLastAppliedIndex();
+        stalls.noteApplied(applied, kernel() != null && committedIndex() > applied);
+    }
+
+    /** Stops the heartbeats of a term, so that the others elect a leader. It needs no disk and no lock of Ratis. */
+    public void resign(long term) {
+        hooks.elections().resign(term);
+    }
+
+    /** Returns whether this node has resigned, and Ratis has not stepped down yet. */
+    public boolean hasResigned() {
+        return info().isLeader() && hooks.hasResigned(info().getCurrentTerm());
     }
 
     public LogEnd logEnd() {
-        return LogEnds.of(division);
+        LogEnd end = LogEnds.of(division);
+        return hooks.hasResigned(end.getLedTerm())
+                ? end.toBuilder().clearLedTerm().build()
+                : end;
     }
 
     /** Returns the peer id of this node. */

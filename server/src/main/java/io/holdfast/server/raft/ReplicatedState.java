@@ -2,6 +2,8 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.metrics.DiskWaits;
+import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -94,7 +96,8 @@ final class ReplicatedState extends BaseStateMachine {
                 listener,
                 metrics,
                 stateHashes,
-                folder -> new BufferedStore(RocksStore.open(folder)));
+                folder -> new BufferedStore(new WatchedStore(
+                        RocksStore.open(folder), metrics.waits().of(DiskWaits.Part.STORE))));
     }
 
     /** @param open opens the store of a folder */
@@ -317,6 +320,7 @@ final class ReplicatedState extends BaseStateMachine {
     long writeSnapshot(boolean isLocal) {
         synchronized (snapshots) {
             storeLock.readLock().lock();
+            WaitTracker.Wait wait = metrics.waits().of(DiskWaits.Part.SNAPSHOT).begin();
             try {
                 Live now = live;
                 if (now == null || broken || now.kernel().appliedIndex() == 0) {
@@ -336,6 +340,7 @@ final class ReplicatedState extends BaseStateMachine {
                 fatalErrors.stop("taking a snapshot failed", e); // a bug: the state may be damaged
                 throw e;
             } finally {
+                wait.end();
                 storeLock.readLock().unlock();
             }
         }

@@ -5,6 +5,8 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.metrics.DiskWaits;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ class LogMarkTest {
     private Path data;
 
     private final AtomicReference<TermIndex> applied = new AtomicReference<>(TermIndex.INITIAL_VALUE);
+    private final DiskWaits waits = new DiskWaits(new SimpleMeterRegistry(), System::nanoTime);
 
     @Test
     void mark_thatWasNeverWritten_requiresNothing() throws IOException {
@@ -30,7 +33,7 @@ class LogMarkTest {
 
     @Test
     void mark_followsWhatIsApplied_andNeverGoesBack() throws IOException {
-        try (LogMark mark = LogMark.follow(data, "n1", applied::get)) {
+        try (LogMark mark = LogMark.follow(data, "n1", applied::get, waits)) {
             applied.set(TermIndex.valueOf(3, 1_000_000_000_000L));
             eventually(
                     "the mark is written",
@@ -48,8 +51,22 @@ class LogMarkTest {
     }
 
     @Test
+    void unchangedMark_isWrittenAgain_andMeasuresTheSync() throws IOException {
+        applied.set(TermIndex.valueOf(3, 7));
+        LogMark.follow(data, "n1", applied::get, waits).close();
+        applied.set(TermIndex.INITIAL_VALUE);
+        DiskWaits restarted = new DiskWaits(new SimpleMeterRegistry(), System::nanoTime);
+
+        LogMark mark = LogMark.follow(data, "n1", applied::get, restarted);
+        eventually("a sync is measured", Duration.ofSeconds(20), () -> restarted.syncNanos() > 0);
+        mark.close();
+
+        assertThat(LogMark.read(data)).isEqualTo(TermIndex.valueOf(3, 7));
+    }
+
+    @Test
     void mark_isWrittenALastTime_whenItIsClosed() throws IOException {
-        LogMark mark = LogMark.follow(data, "n1", applied::get);
+        LogMark mark = LogMark.follow(data, "n1", applied::get, waits);
         applied.set(TermIndex.valueOf(1, 2));
         mark.close();
 
