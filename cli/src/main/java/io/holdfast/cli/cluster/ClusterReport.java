@@ -45,6 +45,20 @@ record ClusterReport(List<MemberView> views, Optional<ClusterConfig> config) {
         return statuses().filter(NodeStatus::getServing).max(Comparator.comparingLong(NodeStatus::getTerm));
     }
 
+    /** Returns the reason why the cluster needs an operator at once; empty if there is none. */
+    Optional<String> failure() {
+        if (leader().isEmpty()) {
+            return Optional.of(ClusterConnection.noLeader(views));
+        }
+        List<String> stalled = statuses()
+                .filter(NodeStatus::getStalled)
+                .map(NodeStatus::getNode)
+                .toList();
+        return stalled.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the disk makes no progress on " + String.join(", ", stalled) + "; check its volume");
+    }
+
     private Stream<NodeStatus> statuses() {
         return views.stream().flatMap(view -> view.status().stream());
     }

@@ -11,13 +11,15 @@ import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.CommandFailedException;
 import io.holdfast.server.remote.MemberView;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Shows the status of all nodes. */
 @Command(
         name = "status",
         description =
-                "Shows the members, the leader, the state of each node, and problems. Ends with 1 if no node leads.")
+                "Shows the members, the leader, the state of each node, and problems. Ends with 1 if no node leads,"
+                        + " or if the disk of a node makes no progress.")
 public final class StatusCommand extends ClusterSubcommand {
     @Override
     public Integer call() {
@@ -33,8 +35,9 @@ public final class StatusCommand extends ClusterSubcommand {
                                             .map(StatusCommand::data)
                                             .toList(),
                             "warnings", report.warnings()));
-            if (report.leader().isEmpty()) {
-                throw new CommandFailedException(ClusterConnection.noLeader(report.views()));
+            Optional<String> failure = report.failure();
+            if (failure.isPresent()) {
+                throw new CommandFailedException(failure.get());
             }
             return ExitCode.OK;
         }

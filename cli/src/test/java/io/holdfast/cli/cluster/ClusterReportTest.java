@@ -38,6 +38,18 @@ class ClusterReportTest {
     }
 
     @Test
+    void stalledNode_isAFailure_butOneThatCatchesUpIsNot() {
+        MemberView leader = view("n1", of("5f3a").setServing(true));
+        MemberView behind = view("n2", of("5f3a").setNotReady("catching up"));
+        MemberView stalled = view("n3", of("5f3a").setStalled(true));
+
+        assertThat(new ClusterReport(List.of(leader, behind), Optional.empty()).failure())
+                .isEmpty();
+        assertThat(new ClusterReport(List.of(leader, behind, stalled), Optional.empty()).failure())
+                .contains("the disk makes no progress on n3; check its volume");
+    }
+
+    @Test
     void lowDisks_areListedOnce() {
         assertThat(warnings(view("n1", of("5f3a", "n3", "n2")), view("n2", of("5f3a", "n2"))))
                 .singleElement()
