@@ -98,7 +98,7 @@ limits:
 raft:
   # Range of the time without a message from the leader after which a follower starts an election. Shorter times detect
   # a failed leader sooner, and depose a busy leader more often. A leader that does not respond is deposed after
-  # the mean of both.
+  # the mean of both. A leader whose disk makes no progress for election-max resigns.
   #election-min: 500ms
   #election-max: 1s
   # Log entries that the leader replicates at the same time. It uses more than two only while entries are full.

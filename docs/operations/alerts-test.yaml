@@ -59,6 +59,30 @@ tests:
         eval_time: 25m
         exp_samples: [{labels: '{alertname="HoldfastPeerLagging"}', value: 1}]
 
+  - name: DiskStalled
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_stalled{job="holdfast", instance="b"}', values: 1x30}
+      - {series: 'holdfast_ready{job="holdfast", instance="b"}', values: 0x30}
+      - {series: 'holdfast_has_leader{job="holdfast", instance="b"}', values: 0x30}
+      - {series: 'holdfast_disk_wait_seconds{job="holdfast", instance="b", part="audit"}', values: 0+60x30}
+      - {series: 'holdfast_build_info{job="holdfast", instance="b", node="n2"}', values: 1x30}
+      - {series: 'holdfast_peer_last_contact_seconds{job="holdfast", instance="a", peer="n2"}', values: 0+60x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastDiskStalled"}', value: 1}]
+
+  - name: AuditLogStalled
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_stalled{job="holdfast"}', values: 0x30}
+      - {series: 'holdfast_disk_wait_seconds{job="holdfast", part="audit"}', values: 0+60x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastAuditLogStalled"}', value: 1}]
+
   - name: FrequentElections
     interval: 1m
     input_series:

@@ -17,7 +17,7 @@ groups:
           summary: "{{ $labels.instance }} does not answer. Its process is frozen, or its machine is unreachable."
 
       - alert: HoldfastNoLeader
-        expr: holdfast_has_leader == 0
+        expr: holdfast_has_leader == 0 unless holdfast_stalled == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -32,7 +32,8 @@ groups:
 
       - alert: HoldfastPeerUnreachable
         expr: holdfast_peer_last_contact_seconds > 5
-          and on (job, peer) label_replace(holdfast_build_info, "peer", "$1", "node", "(.+)")
+          and on (job, peer) label_replace(
+            holdfast_build_info unless on (job, instance) holdfast_stalled == 1, "peer", "$1", "node", "(.+)")
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -58,6 +59,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} is low, so the cluster refuses new data. Free space there."
+
+      - alert: HoldfastDiskStalled
+        expr: holdfast_stalled == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} makes no progress. Check its volume; `holdfast status` names the part."
 
       - alert: HoldfastSlowDisk
         expr: histogram_quantile(0.9, rate(holdfast_log_fsync_seconds_bucket[5m])) > 0.1
@@ -114,6 +122,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses many credentials. Its audit log `refusals` has the addresses."
+
+      - alert: HoldfastAuditLogStalled
+        expr: holdfast_disk_wait_seconds{part="audit"} > 30 unless ignoring (part) holdfast_stalled == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "A write to the audit log of {{ $labels.instance }} hangs. Check the volume of its folder."
 
       - alert: HoldfastAuditEventsLost
         expr: increase(holdfast_audit_lost_total[15m]) > 0
