@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.metrics.RatisMetrics;
 import io.holdfast.server.transport.ScriptedGroup;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.protocol.Message;
@@ -163,14 +166,24 @@ class RatisFilesTest extends RatisTests {
     }
 
     @Test
-    void timeOfTheSyncs_hasTheNameThatTheMetricsExpect() throws IOException {
+    void timersOfTheLog_haveTheirNames_andEncloseEachWrite() throws IOException {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         String member = RaftGroupMemberId.valueOf(ScriptedGroup.SELF, group.id).toString();
-        RatisMetrics.attach(member, registry);
+        DiskWaits waits = new DiskWaits(registry, System::nanoTime);
+        RatisMetrics.attach(member, registry, waits);
         try {
             group.start().commit(1, 1);
 
             assertThat(registry.get("holdfast.log.fsync").timer().count()).isPositive();
+
+            holdSync();
+            CompletableFuture<?> unused = group.server.appendEntriesAsync(
+                    group.entries(group.last(), 1, 1).build());
+            group.machine.await("flush");
+            eventually(
+                    "the write counts as waiting",
+                    PATIENCE,
+                    () -> waits.of(DiskWaits.Part.LOG).waitingNanos() > 0);
         } finally {
             RatisMetrics.detach(member);
         }
