@@ -103,6 +103,9 @@ public final class Limits {
     /** Maximum size of all users, roles and tokens, in bytes. */
     public static final int ACCESS_BYTES = 512 << 10;
 
+    /** Maximum number of prefixes with a quota. */
+    public static final int QUOTAS = 1_000;
+
     /** Maximum number of grants of one role. */
     public static final int GRANTS_PER_ROLE = 256;
 

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.SessionDetail;
 import io.holdfast.protocol.v1.SessionSummary;
+import io.holdfast.protocol.v1.UsageReport;
 import io.holdfast.protocol.v1.WaitGraph;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.ObjectRights;
@@ -113,6 +114,27 @@ public final class StateCursor implements AutoCloseable {
     public synchronized WaitGraph waitGraph() {
         requireOpen();
         return LockWaitGraph.of(context());
+    }
+
+    /**
+     * Returns the usage of the whole state, of the first segments of names and of the prefixes with quotas.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized UsageReport usage() {
+        requireOpen();
+        return new UsageReports(context().view()).overview();
+    }
+
+    /**
+     * Returns the usage of a prefix, or a part of it.
+     *
+     * @param after the {@code next} of the previous part; empty for the first one
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized UsageReport usage(String prefix, String after) {
+        requireOpen();
+        return new UsageReports(context().view()).of(prefix, after);
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Access rules with indexes. Immutable, so any thread may use it. */
@@ -96,6 +97,23 @@ public final class Policy {
                 user,
                 right,
                 grant -> grant.getPrefix() ? name.startsWith(grant.getName()) : name.equals(grant.getName()));
+    }
+
+    /** Returns whether the user may read, write or manage all objects whose names begin with the prefix. */
+    public boolean covers(long user, String prefix) {
+        return Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_MANAGE)
+                .anyMatch(right ->
+                        hasGrant(user, right, grant -> grant.getPrefix() && prefix.startsWith(grant.getName())));
+    }
+
+    /** Returns the first grant that lets the user create objects; null for an administrator, or if there is none. */
+    public @Nullable Grant firstGrantToCreate(long user) {
+        return isAdmin(user)
+                ? null
+                : grants(user).stream()
+                        .filter(grant -> grant.getRight() == Right.RIGHT_CREATE)
+                        .findFirst()
+                        .orElse(null);
     }
 
     /** Returns whether the user has the right to any name. */

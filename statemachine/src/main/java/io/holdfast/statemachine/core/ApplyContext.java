@@ -42,6 +42,9 @@ public final class ApplyContext {
     private final Timers timers = new Timers(this);
     private final DeferredWork deferred = new DeferredWork(this);
     private final Migration migration = new Migration(this);
+    private final Quotas quotas = new Quotas(this);
+    private final UsageLedger usage = new UsageLedger(this);
+    private final UsageCount usageCount = new UsageCount(this);
 
     private long index;
     private long term;
@@ -76,6 +79,7 @@ public final class ApplyContext {
 
     /** Writes all changes of the entry to the store, in one batch. */
     ApplyResult commit() {
+        usage.settle();
         result.setWork(rows.work());
         meta.setAppliedIndex(index).setAppliedTerm(term).setLogTime(now).setRevision(revision);
         rows.upsert(Tables.META, Tables.META.key(), meta.build());
@@ -91,8 +95,12 @@ public final class ApplyContext {
         if (version() < ClusterVersions.UNIQUE_ITEM_IDS && entryVersion >= ClusterVersions.UNIQUE_ITEM_IDS) {
             useItemId(revision); // the state may have been restored under an earlier version
         }
+        if (version() < ClusterVersions.QUOTAS && entryVersion >= ClusterVersions.QUOTAS) {
+            usageCount.begin();
+        }
         meta.setVersion(Math.max(meta.getVersion(), entryVersion));
         rows.setVersion(version());
+        usage.watchRows();
     }
 
     /** Returns the cluster version. A rule that a version adds or changes applies only from that version on. */
@@ -226,6 +234,19 @@ public final class ApplyContext {
     /** Returns the outcomes whose grants return to their objects unless the client acknowledges them. */
     public ReturnableOutcomes returnables() {
         return returnables;
+    }
+
+    /** Returns the usage of objects. */
+    public UsageLedger usage() {
+        return usage;
+    }
+
+    Quotas quotas() {
+        return quotas;
+    }
+
+    UsageCount usageCount() {
+        return usageCount;
     }
 
     Replies replies() {

@@ -20,6 +20,7 @@ public final class ApplyResult {
     private final List<Violation> violations = new ArrayList<>();
     private final List<ParkedCommand> parked = new ArrayList<>();
     private final List<RequestOutcome> requests = new ArrayList<>();
+    private final List<String> limitsReached = new ArrayList<>();
     private final long index;
     private boolean revoking;
     private int marks;
@@ -124,6 +125,15 @@ public final class ApplyResult {
     /** Returns whether waits that have lost their right may be left for later entries. */
     public boolean isRevoking() {
         return revoking;
+    }
+
+    /** Returns the bound of each refusal for a quota or a low disk. */
+    public List<String> limitsReached() {
+        return Collections.unmodifiableList(limitsReached);
+    }
+
+    void addLimitReached(String bound) {
+        limitsReached.add(bound);
     }
 
     void setRevoking(boolean isRevoking) {

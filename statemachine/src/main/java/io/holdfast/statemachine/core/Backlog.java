@@ -115,7 +115,7 @@ final class Backlog {
         void apply(LogItem item, long term) {
             begun = true;
             applier.apply(item, term);
-            context.rows().keep(); // no later fault undoes the item
+            context.usage().settle(); // also, no later fault undoes the item
             context.meta().setItemsApplied(context.meta().getItemsApplied() + 1);
             notifyListeners();
         }

@@ -117,6 +117,7 @@ final class DeferredWork {
             if (!context.attempt("deferred " + pending.table + " " + row.key(), () -> part.accept(row.key()))) {
                 drop(pending.table, row.key()); // otherwise every entry would meet the fault again
             }
+            context.usage().settle(); // the next part may depend on a quota
             if (context.rows().work() >= maxWork) {
                 return;
             }

@@ -61,6 +61,7 @@ public final class EntryApplier {
         this.backlog = new Backlog(context, this::apply);
         this.meta = meta(rows);
         context.access().load();
+        context.quotas().load();
         if (meta.getVersion() > ClusterVersions.LATEST) {
             throw new IllegalStateException(
                     "the state has version " + meta.getVersion() + ", but this release supports versions up to "
@@ -109,6 +110,8 @@ public final class EntryApplier {
                 || context.deferred().isPending()
                 || context.access().isRevoking()
                 || Migration.isRunning(meta)
+                || UsageCount.isRunning(meta)
+                || context.quotas().isCounting()
                 || Backlog.length(meta) > 0;
         return isWorkLeft ? 0 : context.timers().earliest();
     }
@@ -129,7 +132,7 @@ public final class EntryApplier {
         long now = Math.max(meta.getLogTime(), entry.getTimeNanos());
         context.begin(index, term, now, meta, WorkBudget.of(entry, meta));
         context.raiseVersion(entry.getVersion());
-        long migrationWork = context.migration().resume();
+        long migrationWork = context.migration().resume() + context.usageCount().resume();
         context.limitWork(context.budget().timers());
         fireTimers();
         context.deferred().resume();
@@ -188,10 +191,11 @@ public final class EntryApplier {
         if (!context.replies().admit(session, row, command)) {
             return;
         }
+        context.usage().settle(); // earlier changes must not count as growth of this command
         context.beginCommand(session, command.getSequence(), command.getGuardsList());
         countParts(command);
         long revision = context.nextRevision(); // a grant that the command leads to has a later one
-        CommandOutcome outcome = attempt(new Caller(row.getUser(), session.value()), command);
+        CommandOutcome outcome = attempt(new Caller(row.getUser(), session.value()), item);
         context.replies().storeAdmitted(session, command.getSequence(), outcome, revision);
         context.endCommand();
     }
@@ -208,9 +212,12 @@ public final class EntryApplier {
         ApplyContext.Savepoint savepoint = context.savepoint();
         CommandOutcome outcome;
         try {
-            outcome = request.hasAccess()
-                    ? context.access().change(request.getUser(), request.getAccess())
-                    : run(new Caller(request.getUser(), 0), forcedRelease(request.getForceRelease()));
+            outcome = switch (request.getRequestCase()) {
+                case ACCESS -> context.access().change(request.getUser(), request.getAccess());
+                case QUOTA -> context.quotas().change(request.getUser(), request.getQuota());
+                case FORCE_RELEASE, REQUEST_NOT_SET ->
+                    run(new Caller(request.getUser(), 0), forcedRelease(request.getForceRelease()));
+            };
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -252,10 +259,10 @@ public final class EntryApplier {
         }
     }
 
-    private CommandOutcome attempt(Caller caller, Command command) {
+    private CommandOutcome attempt(Caller caller, SessionCommand item) {
         ApplyContext.Savepoint savepoint = context.savepoint();
         try {
-            return run(caller, command);
+            return context.usage().charge(caller, item, run(caller, item.getCommand()), savepoint);
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Command;
@@ -225,7 +226,9 @@ public final class Replies {
         Outcome reply = full;
         if (full.getSerializedSize() > LARGE_BYTES) {
             context.rows().upsert(Tables.LARGE_REPLIES, largeKey(key), full);
-            reply = withoutContent(full);
+            reply = context.version() >= ClusterVersions.QUOTAS
+                    ? UsageRules.withUsageOf(full, withoutContent(full))
+                    : withoutContent(full);
         }
         if (isNew) {
             context.rows().insertUnread(Tables.REPLIES, key, reply);

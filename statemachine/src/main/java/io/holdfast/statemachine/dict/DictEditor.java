@@ -91,7 +91,7 @@ final class DictEditor {
     }
 
     private void append(Value key, DictEntryRow entry) {
-        context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), entry); // the caller has searched for it
+        context.rows().insertUnread(Tables.DICT_ENTRIES, entryKey(key), entry); // the caller has searched for it
         if (Fingerprints.isIn(key)) {
             context.rows()
                     .insert(

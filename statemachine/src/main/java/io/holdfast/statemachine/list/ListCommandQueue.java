@@ -79,6 +79,9 @@ final class ListCommandQueue {
         }
         CommandOutcome refusal =
                 list.getCondemned() ? WaiterQueues.deleted() : context.waiters().grantRefusal(first);
+        if (refusal == null) {
+            refusal = context.usage().repeatRefusal(object, list, first.row().getList());
+        }
         if (refusal != null) {
             end(list, first, refusal);
         } else if (list.hasWork()) {

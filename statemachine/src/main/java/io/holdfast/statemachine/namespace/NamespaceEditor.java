@@ -30,10 +30,11 @@ final class NamespaceEditor {
         NamespaceAttributeRow previous = find(name);
         NamespaceAttributeRow row =
                 NamespaceAttributeRow.newBuilder().setValue(value).build();
-        context.rows().upsert(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
         if (previous == null) {
+            context.rows().insertUnread(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
             resize(1);
         } else {
+            context.rows().upsert(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
             release(context, previous);
         }
     }

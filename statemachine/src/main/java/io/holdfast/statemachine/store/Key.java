@@ -89,6 +89,16 @@ public final class Key implements Comparable<Key> {
         return bytes;
     }
 
+    /** Returns the number of the key's table. */
+    int table() {
+        return Byte.toUnsignedInt(bytes[0]);
+    }
+
+    /** Returns the number of bytes behind the given number of numbers. */
+    public int lengthAfter(int numbers) {
+        return bytes.length - 1 - 8 * numbers;
+    }
+
     /** Returns the number at a place, counted from 0. */
     public long number(int place) {
         return ByteBuffer.wrap(bytes).getLong(1 + 8 * place);

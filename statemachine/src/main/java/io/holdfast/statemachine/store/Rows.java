@@ -40,7 +40,25 @@ public final class Rows implements View {
     private long work;
     private List<Table<?>> unsized = List.of();
 
-    private record Undo(Key key, Changes.@Nullable Change before) {}
+    /** Tables whose changes {@link #replacements} reports, by their numbers. */
+    private final @Nullable Table<?>[] watched = new Table<?>[256];
+
+    private record Undo(
+            Key key,
+            Changes.@Nullable Change before,
+            @Nullable Replacement replacement) {}
+
+    /**
+     * Change of a row of a watched table.
+     *
+     * @param before null if the row was added
+     * @param after null if the row was removed
+     */
+    public record Replacement(
+            Table<?> table,
+            Key key,
+            @Nullable MessageLite before,
+            @Nullable MessageLite after) {}
 
     public Rows(Store store) {
         this(store, store::write, CACHE_BYTES);
@@ -269,7 +287,26 @@ public final class Rows implements View {
 
     /** Removes a row that was read in this entry and not changed since, without reading it again. */
     public <R extends MessageLite> void delete(Row<R> read) {
-        change(read.key(), null, false);
+        change(read.key(), null, false, read.row());
+    }
+
+    /**
+     * Lets {@link #replacements} report the changes of a table. To replace or remove a row then reads it, usually from
+     * the cache. That read does not count as work.
+     */
+    public void watch(Table<?> table) {
+        watched[table.key().table()] = table;
+    }
+
+    /** Returns a new list with the changes of watched tables since the last {@link #keep}, in their order. */
+    public List<Replacement> replacements() {
+        List<Replacement> found = new ArrayList<>();
+        for (Undo each : undo) {
+            if (each.replacement() != null) {
+                found.add(each.replacement());
+            }
+        }
+        return found;
     }
 
     /** Returns the current position, for {@link #rollback}. */
@@ -320,8 +357,17 @@ public final class Rows implements View {
     }
 
     private void change(Key key, @Nullable MessageLite row, boolean isNew) {
+        change(key, row, isNew, null);
+    }
+
+    /** @param known the current row; null if the caller does not have it */
+    private void change(Key key, @Nullable MessageLite row, boolean isNew, @Nullable MessageLite known) {
         work += CHANGE_WORK;
-        undo.add(new Undo(key, changes.put(key, new Changes.Change(row, isNew))));
+        Table<?> table = watched[key.table()];
+        Replacement replacement = table == null
+                ? null
+                : new Replacement(table, key, isNew || known != null ? known : find(table, key, false), row);
+        undo.add(new Undo(key, changes.put(key, new Changes.Change(row, isNew)), replacement));
     }
 
     private static <T> @Nullable T next(Iterator<T> iterator) {

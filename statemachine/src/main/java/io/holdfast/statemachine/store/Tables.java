@@ -6,11 +6,13 @@ import com.google.protobuf.Parser;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.Outcome;
+import io.holdfast.protocol.v1.PrefixQuota;
 import io.holdfast.statemachine.rows.ArrayChunkRow;
 import io.holdfast.statemachine.rows.ArrayRow;
 import io.holdfast.statemachine.rows.BacklogRow;
 import io.holdfast.statemachine.rows.BarrierRoundRow;
 import io.holdfast.statemachine.rows.BarrierRow;
+import io.holdfast.statemachine.rows.ChargeRow;
 import io.holdfast.statemachine.rows.ConditionRow;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictExpiryRow;
@@ -45,6 +47,8 @@ import io.holdfast.statemachine.rows.SessionRemainsRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.rows.SweepRow;
 import io.holdfast.statemachine.rows.TimerRow;
+import io.holdfast.statemachine.rows.UsageGroupRow;
+import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.rows.ValueRow;
 import io.holdfast.statemachine.rows.WaiterRow;
 import java.util.ArrayList;
@@ -166,6 +170,19 @@ public final class Tables {
     /** Running search for waits that have lost their right: {@code [] -> RevocationRow}. */
     public static final Table<RevocationRow> REVOCATION =
             table(45, "REVOCATION", RevocationRow.parser(), ClusterVersions.ACCESS_CONTROL);
+
+    /** Usage of an object or of its contents: {@code object or contents | part -> ChargeRow}. */
+    public static final Table<ChargeRow> CHARGES = table(60, "CHARGES", ChargeRow.parser(), ClusterVersions.QUOTAS);
+    /** Groups of anonymous objects that count under the same name: {@code object -> UsageGroupRow}. */
+    public static final Table<UsageGroupRow> USAGE_GROUPS =
+            table(61, "USAGE_GROUPS", UsageGroupRow.parser(), ClusterVersions.QUOTAS);
+    /** Usage that counts under a name: {@code name -> UsageRow}. */
+    public static final Table<UsageRow> NAME_USAGE = table(62, "NAME_USAGE", UsageRow.parser(), ClusterVersions.QUOTAS);
+    /** Usage of all names, of first segments and of prefixes with quotas: {@code prefix -> UsageRow}. */
+    public static final Table<UsageRow> PREFIX_USAGE =
+            table(63, "PREFIX_USAGE", UsageRow.parser(), ClusterVersions.QUOTAS);
+    /** Quotas: {@code prefix -> PrefixQuota}. */
+    public static final Table<PrefixQuota> QUOTAS = table(64, "QUOTAS", PrefixQuota.parser(), ClusterVersions.QUOTAS);
 
     private Tables() {}
 

@@ -20,8 +20,8 @@ final class BugsOfNamespaces {
                         "the references of a replaced attribute are not released",
                         Set.of(Invariant.SEMANTICS, Invariant.NOTHING_LEFT),
                         "namespace/NamespaceEditor.java",
-                        "} else { release(context, previous); }",
-                        "}"),
+                        "key(name), row); release(context, previous); }",
+                        "key(name), row); }"),
                 SeededBug.of(
                         "the attributes of a deleted namespace are not swept",
                         Set.of(Invariant.SEMANTICS, Invariant.NOTHING_LEFT),

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.core;
+
+import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ObjectId;
+import io.holdfast.statemachine.rows.MetaRow;
+import io.holdfast.statemachine.rows.ObjectRow;
+import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Rows;
+import io.holdfast.statemachine.store.Rows.Replacement;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.View;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Counts data that is older than its counters, while clients use the state: all rows after the cluster has reached
+ * {@link io.holdfast.protocol.ClusterVersions#QUOTAS}, and the names under a new quota.
+ *
+ * <p>It books each row as if it had just been added, table by table in the order of the keys. The ledger ignores the
+ * changes of rows that are still ahead. The last step assigns the anonymous objects to their containers.
+ */
+final class UsageCount {
+    private static final List<Table<?>> STEPS = Stream.concat(
+                    UsageRules.TABLES.stream(), Stream.<Table<?>>of(Tables.USAGE_GROUPS))
+            .toList();
+    /** Maximum number of rows that are read at once. */
+    private static final int CHUNK_ROWS = 128;
+    /** Units of work of the most expensive row, that of an object. */
+    private static final int ROW_WORK = 20;
+
+    private final ApplyContext context;
+
+    UsageCount(ApplyContext context) {
+        this.context = context;
+    }
+
+    /** Returns whether the count of all rows of a state has begun and not ended. */
+    static boolean isRunning(MetaRow meta) {
+        return !meta.getCountFrom().isEmpty();
+    }
+
+    private boolean isRunning() {
+        return !context.meta().getCountFrom().isEmpty();
+    }
+
+    void begin() {
+        moveTo(STEPS.get(0).key());
+    }
+
+    /** Returns the changes of the rows that the count has passed. */
+    List<Replacement> withoutUncounted(List<Replacement> changes) {
+        if (!isRunning()) {
+            return changes;
+        }
+        Key place = place();
+        int step = stepOf(place);
+        return changes.stream()
+                .filter(change -> change.table() == STEPS.get(step)
+                        ? change.key().compareTo(place) < 0
+                        : STEPS.indexOf(change.table()) < step)
+                .toList();
+    }
+
+    /** Does this entry's share, before any timer or item. Returns its work, which the rows have not counted. */
+    long resume() {
+        if (context.isMigrating() || !(isRunning() || context.quotas().isCounting())) {
+            return 0; // during a migration, the work to read a row may differ between replicas
+        }
+        Rows rows = context.rows();
+        context.usage().settle();
+        long before = rows.work();
+        long left = Math.max(1, context.budget().migration());
+        long done = 0;
+        while (done < left && (isRunning() || context.quotas().isCounting())) {
+            int limit = (int) Math.max(1, Math.min(CHUNK_ROWS, (left - done) / ROW_WORK));
+            if (isRunning()) {
+                count(STEPS.get(stepOf(place())), limit);
+            } else {
+                context.quotas().countNames(limit);
+            }
+            done = rows.work() - before;
+        }
+        rows.forgetWorkSince(before);
+        return done;
+    }
+
+    private <R extends MessageLite> void count(Table<R> table, int limit) {
+        Rows rows = context.rows();
+        long before = rows.work();
+        List<View.Row<R>> found = rows.some(table, place(), table.key().afterPrefix(), limit);
+        if (found.isEmpty()) {
+            rows.forgetWorkSince(before); // so a new cluster has counted everything with its first entry
+            int next = STEPS.indexOf(table) + 1;
+            if (next < STEPS.size()) {
+                moveTo(STEPS.get(next).key());
+            } else {
+                context.meta().clearCountFrom();
+            }
+            return;
+        }
+        moveTo(found.get(found.size() - 1).key().next());
+        rows.spend(found.size());
+        context.attempt("count the usage of " + table, () -> book(table, found));
+    }
+
+    private <R extends MessageLite> void book(Table<R> table, List<View.Row<R>> found) {
+        UsageBooking booking = new UsageBooking(context.rows());
+        if (table == Tables.USAGE_GROUPS) {
+            found.forEach(row -> storeInContainers(booking, row.key().number(0)));
+        } else {
+            booking.book(
+                    found.stream()
+                            .map(row -> new Replacement(table, row.key(), null, row.row()))
+                            .toList(),
+                    () -> Quotas.ANONYMOUS);
+        }
+        context.quotas().add(booking.names());
+    }
+
+    private void storeInContainers(UsageBooking booking, long object) {
+        ObjectRow row = ObjectRegistry.find(context.rows(), new ObjectId(object));
+        if (row != null) {
+            row.getContainersList().forEach(container -> booking.store(object, container));
+        }
+    }
+
+    private static int stepOf(Key place) {
+        int step = 0;
+        while (!place.startsWith(STEPS.get(step).key())) {
+            step++;
+        }
+        return step;
+    }
+
+    private Key place() {
+        return Key.of(context.meta().getCountFrom());
+    }
+
+    private void moveTo(Key key) {
+        context.meta().setCountFrom(key.toByteString());
+    }
+}
