@@ -60,7 +60,9 @@ final class QueueDeliveries {
 
     /** Adds a delivery. {@link #settle} then writes the row of the session, once for all added deliveries. */
     void add(SessionId session, long order, QueueItemRow item) {
-        queue.context.rows().upsert(Tables.QUEUE_DELIVERIES, key(session, order), item); // the item was in QUEUE_ITEMS
+        queue.context
+                .rows()
+                .insertUnread(Tables.QUEUE_DELIVERIES, key(session, order), item); // the item was in QUEUE_ITEMS
         queue.row.setDelivered(queue.row.getDelivered() + 1);
         addedHead = added == 0 ? order : Math.min(addedHead, order);
         added++;

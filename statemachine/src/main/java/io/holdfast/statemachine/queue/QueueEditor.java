@@ -144,7 +144,7 @@ final class QueueEditor {
     }
 
     private void insert(long order, QueueItemRow item) {
-        context.rows().upsert(Tables.QUEUE_ITEMS, itemKey(order), item); // the order is unique
+        context.rows().insertUnread(Tables.QUEUE_ITEMS, itemKey(order), item); // the order is unique
         row.setHead(row.getSize() == 0 ? order : Math.min(row.getHead(), order));
         row.setSize(row.getSize() + 1);
     }
@@ -293,7 +293,8 @@ final class QueueEditor {
             drop(item);
         } else if (row.getMaxDeliveries() > 0
                 && item.getDeliveries() >= row.getMaxDeliveries()
-                && mayShareDeadLetters()) {
+                && mayShareDeadLetters()
+                && mayMoveDeadLetters()) {
             if (context.version() >= ClusterVersions.DEAD_LETTER_COUNTS) {
                 row.setDeadLetters(row.getDeadLetters() + 1);
             }
@@ -310,6 +311,11 @@ final class QueueEditor {
         Sharer sharer = deadLetters.get();
         deadLetters = () -> sharer;
         return sharer != null;
+    }
+
+    /** Returns whether the quotas of the dead-letter queue have room. If not, items stay, so that none is lost. */
+    private boolean mayMoveDeadLetters() {
+        return row.getDeadLetter() == 0 || context.usage().mayMove(object, new ObjectId(row.getDeadLetter()));
     }
 
     private void drop(QueueItemRow item) {
