@@ -42,6 +42,8 @@ public enum Invariant {
     BOUNDED,
     /** Rows are consistent: counters with rows, links of queues, timers with waiters. */
     CONSISTENT_ROWS,
+    /** The usage of each name and prefix equals a recount of the rows. */
+    USAGE,
     /** Replicas of the log have the same state, byte for byte, and report the same outcomes. */
     SAME_STATE,
     /** No machine throws an unexpected exception, and no entry fails. */

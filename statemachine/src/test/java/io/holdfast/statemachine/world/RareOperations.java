@@ -28,6 +28,7 @@ final class RareOperations {
         barrier();
         refusals();
         longList();
+        quotas();
         accessRules();
     }
 
@@ -136,6 +137,22 @@ final class RareOperations {
         done(list + " remove { value { integer: 3 } } }");
         done(list + " delete_slice { slice { step: 9 } } }");
         done(list + " clear {} }");
+    }
+
+    private void quotas() {
+        String queue = "queue { object: " + open("rare/limited", "queue {}");
+        String put = queue + " put { values { text: '" + "large ".repeat(1_000) + "' } } }";
+        log.request(0, "quota { set { prefix: 'rare/l' bytes: 9000 objects: 9 } }");
+        done(put);
+        assertThat(log.send(session, put).getRefused().getBound()).isEqualTo("quota");
+        assertThat(log.send(log.openAcknowledging(), queue + " get { max: 1 } }")
+                        .hasDone())
+                .isTrue();
+        log.request(0, "quota { remove: 'rare/l' }");
+        assertThat(log.send(session, "low_disk: 'n1'", put).getRefused().getBound())
+                .isEqualTo("disk.low");
+        done("create { parameters { event {} } }");
+        log.request(0, "quota { set { prefix: 'rare/' } }");
     }
 
     private void accessRules() {

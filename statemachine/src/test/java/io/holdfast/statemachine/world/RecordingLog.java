@@ -67,7 +67,16 @@ final class RecordingLog {
 
     /** Opens a session of a user, and returns its id. */
     long open(long user) {
-        return apply("open { client_name: 'rare' ttl_nanos: 100 secret: 'secret' user: " + user + " }").stream()
+        return open("user: " + user);
+    }
+
+    /** Opens a session whose client acknowledges returnable outcomes, and returns its id. */
+    long openAcknowledging() {
+        return open("acknowledges_at_once: true");
+    }
+
+    private long open(String fields) {
+        return apply("open { client_name: 'rare' ttl_nanos: 100 secret: 'secret' " + fields + " }").stream()
                 .flatMap(applied -> applied.opened().stream())
                 .findFirst()
                 .orElseThrow()
@@ -76,8 +85,14 @@ final class RecordingLog {
 
     /** Applies a command in protobuf's text format. Returns its outcome; the default instance if it waits. */
     Outcome send(long session, String command) {
+        return send(session, "", command);
+    }
+
+    /** Applies a command with further fields that the leader sets. */
+    Outcome send(long session, String fields, String command) {
         long sequence = sequences.merge(session, 1L, Long::sum);
-        return apply("command { session: " + session + " command { sequence: " + sequence + " " + command + " } }")
+        return apply("command { session: " + session + " " + fields + " command { sequence: " + sequence + " " + command
+                        + " } }")
                 .stream()
                 .flatMap(applied -> applied.completions().stream())
                 .filter(done -> done.session().value() == session && done.sequence() == sequence)

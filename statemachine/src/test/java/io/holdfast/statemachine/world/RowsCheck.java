@@ -108,6 +108,7 @@ final class RowsCheck {
         count(view, Tables.HANDLES, handles);
         count(view, Tables.PARKED, waits);
         count(view, Tables.WAITERS, waits);
+        UsageRecount.check(view);
     }
 
     private static void count(View view, Table<?> table, int expected) {

@@ -43,6 +43,7 @@ class SeededBugsTest {
                         BugsOfDicts.all(),
                         BugsOfNamespaces.all(),
                         BugsOfGarbage.all(),
+                        BugsOfUsage.all(),
                         BugsOfDeferredWork.all())
                 .flatMap(List::stream)
                 .filter(bug -> bug.name().contains(System.getProperty("bug", "")));
