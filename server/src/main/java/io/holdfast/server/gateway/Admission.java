@@ -2,12 +2,14 @@
 package io.holdfast.server.gateway;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.UnknownFields;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.core.UsageLedger;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -24,14 +26,14 @@ final class Admission {
 
     private final int maxValueBytes;
     private final VersionGate versions;
-    private final Supplier<Optional<String>> lowDisk;
+    private final Supplier<Optional<LowDisk>> lowDisk;
     private final Consumer<String> refusedBounds;
     private final Predicate<String> exists;
 
     /** Creates an admission that knows no objects. */
     Admission(
             int maxValueBytes,
-            Supplier<Optional<String>> lowDisk,
+            Supplier<Optional<LowDisk>> lowDisk,
             Consumer<String> refusedBounds,
             VersionGate versions) {
         this(maxValueBytes, lowDisk, refusedBounds, versions, name -> false);
@@ -39,13 +41,13 @@ final class Admission {
 
     /**
      * @param maxValueBytes the limit of a value
-     * @param lowDisk returns the name of a node whose disk is low; empty if there is none
+     * @param lowDisk returns a node whose disk is low; empty if there is none
      * @param refusedBounds receives the name of the limit, for each refusal that has one
      * @param exists tests whether an object has a name; it is called only while a disk is low
      */
     Admission(
             int maxValueBytes,
-            Supplier<Optional<String>> lowDisk,
+            Supplier<Optional<LowDisk>> lowDisk,
             Consumer<String> refusedBounds,
             VersionGate versions,
             Predicate<String> exists) {
@@ -73,6 +75,12 @@ final class Admission {
     Command admit(Command command) {
         Refusal refusal = refusal(command);
         return refusal == null ? command : refuse(command, refusal);
+    }
+
+    /** Returns the node because of which the state machine must refuse an admitted command that grows; or empty. */
+    String lowDisk() {
+        Optional<LowDisk> low = lowDisk.get();
+        return low.isPresent() && measuresGrowth() ? low.get().node() : "";
     }
 
     /** Counts a refusal that names a limit. */
@@ -107,23 +115,33 @@ final class Admission {
         if (tooNew.isPresent()) {
             return refusal(RefusalCode.UNSUPPORTED, "", tooNew.get());
         }
-        Optional<String> low = lowDisk.get();
+        Optional<LowDisk> low = lowDisk.get();
         if (low.isEmpty() && command.getSerializedSize() < Math.min(SMALL_BYTES, maxValueBytes)) {
             return null;
         }
         CommandValues values = CommandValues.of(command);
-        if (low.isPresent() && values.grows() && !reopens(command)) {
-            return refusal(
-                    RefusalCode.RESOURCE_EXHAUSTED,
-                    "disk.low",
-                    "The disk of the node " + low.get() + " is nearly full. Free space there, and try again. Commands"
-                            + " that release, remove or delete are still accepted.");
+        if (low.isPresent() && values.grows() && !mayTry(command, values, low.get()) && !reopens(command)) {
+            return UsageLedger.lowDiskRefusal(low.get().node());
         }
         Refusal tooMany = tooMany(command, values);
         return tooMany != null ? tooMany : tooLarge(values);
     }
 
-    /** Returns whether a command opens an existing object. After a delete in flight, it creates an empty one. */
+    /**
+     * Returns whether the state machine decides if the command grows. A large overwrite takes space until the next
+     * compaction, even if the state does not grow, so it must not use up the last reserve of a node.
+     */
+    private boolean mayTry(Command command, CommandValues values, LowDisk low) {
+        return values.overwrites()
+                && measuresGrowth()
+                && !(low.isVeryLow() && command.getSerializedSize() >= SMALL_BYTES);
+    }
+
+    private boolean measuresGrowth() {
+        return versions.current().getAsInt() >= ClusterVersions.QUOTAS;
+    }
+
+    /** Returns whether a command opens an existing object. A delete may still be in flight. */
     private boolean reopens(Command command) {
         return command.hasOpen() && exists.test(command.getOpen().getName());
     }

@@ -22,6 +22,7 @@ final class CommandValues {
     private int largestBytes;
     private int mostParts;
     private boolean grows;
+    private boolean overwrites;
 
     private CommandValues() {}
 
@@ -56,10 +57,16 @@ final class CommandValues {
         return grows;
     }
 
+    /** Returns whether its growth depends on the state. */
+    boolean overwrites() {
+        return overwrites;
+    }
+
     private void read(Message message) {
         message.getAllFields().forEach((field, content) -> {
             FieldOptions options = field.getOptions();
             grows |= options.getExtension(OptionsProto.stored) || options.getExtension(OptionsProto.grows);
+            overwrites |= options.getExtension(OptionsProto.overwrites);
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !options.getExtension(OptionsProto.isKey)) {
                 List<?> messages = field.isRepeated() ? (List<?>) content : List.of(content);
                 messages.forEach(each -> read((Message) each, options));

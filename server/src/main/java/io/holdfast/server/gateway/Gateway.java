@@ -52,13 +52,13 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     final ResultDelivery delivery;
 
     /**
-     * @param lowDisk returns the name of a node whose disk is low: commands that make the state grow are refused then
+     * @param lowDisk returns a node whose disk is low: commands that make the state grow are refused then
      */
     public Gateway(
             NodeConfig config,
             ClusterDirectory directory,
             GatewayMetrics metrics,
-            Supplier<Optional<String>> lowDisk,
+            Supplier<Optional<LowDisk>> lowDisk,
             GatewaySecurity security) {
         String node = config.self().name();
         NodeConfig.Counts counts = config.limits().counts();

@@ -96,6 +96,7 @@ final class RequestRouter {
         SessionCommand admitted = SessionCommand.newBuilder()
                 .setSession(session.value())
                 .setCommand(command)
+                .setLowDisk(admission.lowDisk())
                 .build();
         GatewayRequest.Append append = GatewayRequest.Append.of(
                 LogItem.newBuilder().setCommand(admitted).build(), share);

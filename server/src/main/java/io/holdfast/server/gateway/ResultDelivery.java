@@ -124,6 +124,7 @@ final class ResultDelivery {
         applied.completions().forEach(this::completed);
         applied.parked().forEach(waiting -> parked(waiting.session(), waiting.sequence()));
         metrics.sessions(applied);
+        applied.limitsReached().forEach(metrics.limits()::refused);
         flush();
         applied.violations().forEach(violation -> {
             SessionStream stream = streams.of(violation.session());

@@ -21,6 +21,7 @@ public final class DiskGuard {
     private final Path folder;
     private final FatalErrorHandler fatalErrors;
     private volatile boolean low;
+    private volatile boolean veryLow;
 
     public DiskGuard(NodeConfig.Disk config, Path folder, FatalErrorHandler fatalErrors) {
         this.config = config;
@@ -32,6 +33,11 @@ public final class DiskGuard {
     /** Returns whether commands that make the state grow must be refused. */
     public boolean isLow() {
         return low;
+    }
+
+    /** Returns whether the disk is low, and has less than twice the space at which this node stops. */
+    public boolean isVeryLow() {
+        return veryLow;
     }
 
     /** Returns the free bytes on the volume. */
@@ -57,6 +63,7 @@ public final class DiskGuard {
         }
         boolean wasLow = low;
         low = free < config.low();
+        veryLow = low && free / 2 < config.critical();
         if (low != wasLow) {
             LOG.warn("free disk space changed folder={} free={} low={}", folder, free, low);
         }

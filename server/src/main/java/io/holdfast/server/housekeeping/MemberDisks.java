@@ -3,6 +3,7 @@ package io.holdfast.server.housekeeping;
 
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
+import io.holdfast.server.gateway.LowDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class MemberDisks {
     private static final Logger LOG = LoggerFactory.getLogger(MemberDisks.class);
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final Optional<String> self;
+    private final String self;
     private final DiskGuard own;
     private final Supplier<List<Identity>> others;
     private final LongSupplier nanos;
@@ -34,9 +35,9 @@ public final class MemberDisks {
     /** Other members with low disks, by name. */
     private volatile List<String> low = List.of();
 
-    private volatile Optional<String> firstLow = Optional.empty();
+    private volatile Optional<LowDisk> lowest = Optional.empty();
 
-    private record Report(boolean low, long at) {}
+    private record Report(boolean low, boolean veryLow, long at) {}
 
     /**
      * @param self the name of this node
@@ -44,7 +45,7 @@ public final class MemberDisks {
      * @param nanos the monotonic clock
      */
     public MemberDisks(String self, DiskGuard own, Supplier<List<Identity>> others, LongSupplier nanos) {
-        this.self = Optional.of(self);
+        this.self = self;
         this.own = own;
         this.others = others;
         this.nanos = nanos;
@@ -54,7 +55,9 @@ public final class MemberDisks {
     void refresh() {
         for (Identity identity : others.get()) {
             if (identity.getState() == NodeState.MEMBER) {
-                reports.put(identity.getNode(), new Report(identity.getDiskLow(), nanos.getAsLong()));
+                reports.put(
+                        identity.getNode(),
+                        new Report(identity.getDiskLow(), identity.getDiskVeryLow(), nanos.getAsLong()));
             } else {
                 reports.remove(identity.getNode());
             }
@@ -71,7 +74,10 @@ public final class MemberDisks {
                 .map(Map.Entry::getKey)
                 .toList();
         low = found;
-        firstLow = found.stream().findFirst();
+        lowest = reports.entrySet().stream()
+                .filter(report -> report.getValue().low())
+                .map(report -> new LowDisk(report.getKey(), report.getValue().veryLow()))
+                .reduce((first, next) -> next.isVeryLow() && !first.isVeryLow() ? next : first);
         if (!found.equals(before)) {
             LOG.warn("members with low disks changed now={} before={}", found, before);
         }
@@ -81,19 +87,22 @@ public final class MemberDisks {
     void clear() {
         reports.clear();
         low = List.of();
-        firstLow = Optional.empty();
+        lowest = Optional.empty();
     }
 
-    /** Returns a member whose disk is low, this node first. Returns empty if there is none. Never blocks. */
-    public Optional<String> lowNode() {
-        return own.isLow() ? self : firstLow;
+    /** Returns a member with a very low disk, or else with a low one, this node first; or empty. Never blocks. */
+    public Optional<LowDisk> lowDisk() {
+        Optional<LowDisk> other = lowest;
+        boolean isOwn = own.isVeryLow()
+                || (own.isLow() && other.filter(LowDisk::isVeryLow).isEmpty());
+        return isOwn ? Optional.of(new LowDisk(self, own.isVeryLow())) : other;
     }
 
     /** Returns all members that reported a low disk, this node first. */
     public List<String> lowNodes() {
         List<String> nodes = new ArrayList<>(low);
         if (own.isLow()) {
-            nodes.add(0, self.orElseThrow());
+            nodes.add(0, self);
         }
         return nodes;
     }

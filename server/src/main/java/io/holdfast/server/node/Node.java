@@ -103,7 +103,7 @@ public final class Node implements AutoCloseable {
         this.clients = new ClientPort(config, security, gatewayMetrics.limits());
         GatewaySecurity checks =
                 new GatewaySecurity(security.authenticator(), security.audit(), applied::nameForRights);
-        this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowNode, checks);
+        this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowDisk, checks);
         this.changes = new MemberChanges(config, peers, gateway::version);
         this.nodeMetrics = new NodeMetrics(config, metrics, view::notReady);
     }

@@ -112,6 +112,7 @@ public final class NodeView implements NodeInfo {
                 .setMaxVersion(config.maxVersion())
                 .setRestoredOn(folder.restoredOn())
                 .setDiskLow(disk.isLow())
+                .setDiskVeryLow(disk.isVeryLow())
                 .setAuthenticationEnabled(policy.get().isEnabled())
                 .addAllPeers(members.peers())
                 .setPeersIndex(members.index())

@@ -12,6 +12,7 @@ import static io.holdfast.server.fixture.Requests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ArrayAddAndGet;
@@ -79,12 +80,14 @@ class AdmissionTest {
     private static final Value LARGE = binary(new byte[LIMIT + 1]);
 
     private boolean diskIsLow;
+    private boolean diskIsVeryLow;
+    private int version = ClusterVersions.QUOTAS - 1;
     private final List<String> refusedBounds = new ArrayList<>();
     private final Admission admission = new Admission(
             LIMIT,
-            () -> diskIsLow ? Optional.of("n2") : Optional.empty(),
+            () -> diskIsLow ? Optional.of(new LowDisk("n2", diskIsVeryLow)) : Optional.empty(),
             refusedBounds::add,
-            new VersionGate(() -> ClusterVersions.LATEST));
+            new VersionGate(() -> version));
 
     @Test
     void value_atTheLimit_isAdmitted() {
@@ -389,6 +392,65 @@ class AdmissionTest {
             assertThat(refusal.getDetail()).startsWith("The disk of the node n2 is nearly full.");
         }
         assertThat(refusedBounds).isEqualTo(Collections.nCopies(growing.size(), "disk.low"));
+    }
+
+    @Test
+    void diskLow_leavesOverwritesToTheStateMachine_fromTheVersionThatCountsUsage() {
+        diskIsLow = true;
+        assertThat(admission.lowDisk()).isEmpty();
+        version = ClusterVersions.QUOTAS;
+
+        assertThat(admission.lowDisk()).isEqualTo("n2");
+        for (String operation : List.of(
+                "open { name: 'd' }",
+                "dict { put { value {} } }",
+                "dict { put_if_absent { value {} } }",
+                "dict { replace { value {} } }",
+                "dict { update { entries {} } }",
+                "list { set { value {} } }",
+                "list { set_slice { values {} } }",
+                "list { repeat {} }",
+                "namespace { set { value {} } }",
+                "array { set {} }",
+                "array { compare_and_set {} }",
+                "array { get_and_add {} }",
+                "array { add_and_get {} }",
+                "array { get_and_set {} }",
+                "array { set_range {} }")) {
+            assertThat(admission.admit(parse(operation)).hasRefused())
+                    .as(operation)
+                    .isFalse();
+        }
+        for (String adds : List.of(
+                "create {}",
+                "queue { put { values {} } }",
+                "list { insert { values {} } }",
+                "list { extend { values {} } }")) {
+            assertThat(refusalOf(parse(adds)).getBound()).as(adds).isEqualTo("disk.low");
+        }
+        diskIsLow = false;
+        assertThat(admission.lowDisk()).isEmpty();
+    }
+
+    @Test
+    void diskVeryLow_refusesLargeOverwrites() {
+        version = ClusterVersions.QUOTAS;
+        diskIsLow = true;
+        Command large = put(1, DICT, binary(new byte[4_000]), SMALL);
+        assertThat(admission.admit(large)).isSameAs(large);
+
+        diskIsVeryLow = true;
+
+        assertThat(refusalOf(large).getBound()).isEqualTo("disk.low");
+        assertThat(admission.admit(put(1, DICT, SMALL, SMALL)).hasDict()).isTrue();
+    }
+
+    private static Command parse(String text) {
+        try {
+            return TextFormat.parse(text, Command.class);
+        } catch (TextFormat.ParseException e) {
+            throw new AssertionError(text, e);
+        }
     }
 
     @Test

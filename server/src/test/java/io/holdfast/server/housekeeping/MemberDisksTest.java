@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.gateway.LowDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +43,25 @@ class MemberDisksTest {
     }
 
     @Test
+    void veryLowDisk_comesBeforeLowOnes() {
+        MemberDisks disks = disks(true);
+        answers(
+                answer("n2", true),
+                answer("n3", true).toBuilder().setDiskVeryLow(true).build());
+        assertThat(disks.lowDisk()).hasValue(new LowDisk("n1", false));
+
+        disks.refresh();
+
+        assertThat(disks.lowDisk()).hasValue(new LowDisk("n3", true));
+    }
+
+    @Test
     void noDiskIsLow_whereNoneIsReported() {
         MemberDisks disks = disks(false);
         answers(answer("n2", false), answer("n3", false));
         disks.refresh();
 
-        assertThat(disks.lowNode()).isEmpty();
+        assertThat(disks.lowDisk().map(LowDisk::node)).isEmpty();
         assertThat(disks.lowNodes()).isEmpty();
     }
 
@@ -56,22 +70,22 @@ class MemberDisksTest {
         MemberDisks disks = disks(false);
         answers(answer("n2", false), answer("n3", true));
         disks.refresh();
-        assertThat(disks.lowNode()).hasValue("n3");
+        assertThat(disks.lowDisk().map(LowDisk::node)).hasValue("n3");
         assertThat(disks.lowNodes()).containsExactly("n3");
 
         answers(answer("n2", false), answer("n3", false));
         disks.refresh();
-        assertThat(disks.lowNode()).isEmpty();
+        assertThat(disks.lowDisk().map(LowDisk::node)).isEmpty();
     }
 
     @Test
     void ownDisk_counts_withoutAnyAnswer() {
         MemberDisks disks = disks(true);
-        assertThat(disks.lowNode()).hasValue("n1");
+        assertThat(disks.lowDisk().map(LowDisk::node)).hasValue("n1");
 
         answers(answer("n3", true), answer("n2", true));
         disks.refresh();
-        assertThat(disks.lowNode()).hasValue("n1");
+        assertThat(disks.lowDisk().map(LowDisk::node)).hasValue("n1");
         assertThat(disks.lowNodes()).containsExactly("n1", "n2", "n3");
     }
 
@@ -84,11 +98,11 @@ class MemberDisksTest {
 
         now += TimeUnit.SECONDS.toNanos(30);
         disks.refresh();
-        assertThat(disks.lowNode()).hasValue("n3");
+        assertThat(disks.lowDisk().map(LowDisk::node)).hasValue("n3");
 
         now++;
         disks.refresh();
-        assertThat(disks.lowNode()).isEmpty();
+        assertThat(disks.lowDisk().map(LowDisk::node)).isEmpty();
     }
 
     @Test
@@ -99,7 +113,7 @@ class MemberDisksTest {
         answers(answer("n3", true).toBuilder().setState(NodeState.UNADMITTED).build());
         disks.refresh();
 
-        assertThat(disks.lowNode()).isEmpty();
+        assertThat(disks.lowDisk().map(LowDisk::node)).isEmpty();
     }
 
     @Test
@@ -110,7 +124,7 @@ class MemberDisksTest {
 
         disks.clear();
 
-        assertThat(disks.lowNode()).isEmpty();
+        assertThat(disks.lowDisk().map(LowDisk::node)).isEmpty();
         assertThat(disks.lowNodes()).isEmpty();
     }
 }
