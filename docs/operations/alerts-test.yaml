@@ -77,6 +77,17 @@ tests:
         eval_time: 25m
         exp_samples: [{labels: '{alertname="HoldfastDiskLow"}', value: 1}]
 
+  - name: QuotaNearlyUsed
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_quota_highest_ratio{job="holdfast", instance="n1"}', values: 0.95x30}
+      - {series: 'holdfast_quota_highest_ratio{job="holdfast", instance="n2"}', values: 0.95x30}
+      - {series: 'holdfast_quota_highest_ratio{job="other", instance="n1"}', values: 0.85x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{labels: '{alertname="HoldfastQuotaNearlyUsed"}', value: 1}]
+
   - name: SlowDisk
     interval: 1m
     input_series:

@@ -59,6 +59,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} is low, so the cluster refuses new data. Free space there."
 
+      - alert: HoldfastQuotaNearlyUsed
+        expr: max by (job) (holdfast_quota_highest_ratio) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A prefix uses more than 90 % of its quota. `holdfast usage` names it. Delete data, or raise the quota."
+
       - alert: HoldfastSlowDisk
         expr: histogram_quantile(0.9, rate(holdfast_log_fsync_seconds_bucket[5m])) > 0.1
         for: 10m

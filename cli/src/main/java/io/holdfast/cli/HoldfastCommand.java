@@ -6,9 +6,11 @@ import io.holdfast.cli.cluster.GarbageCommand;
 import io.holdfast.cli.cluster.HashCommand;
 import io.holdfast.cli.cluster.LeaderCommand;
 import io.holdfast.cli.cluster.MemberCommand;
+import io.holdfast.cli.cluster.QuotaCommand;
 import io.holdfast.cli.cluster.SessionsCommand;
 import io.holdfast.cli.cluster.SnapshotCommand;
 import io.holdfast.cli.cluster.StatusCommand;
+import io.holdfast.cli.cluster.UsageCommand;
 import io.holdfast.cli.common.CommandGroup;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.node.DownCommand;
@@ -79,6 +81,8 @@ import picocli.CommandLine.Model.CommandSpec;
             SnapshotCommand.class,
             HashCommand.class,
             GarbageCommand.class,
+            UsageCommand.class,
+            QuotaCommand.class,
             TlsCommand.class,
             AuthCommand.class,
             UserCommand.class,

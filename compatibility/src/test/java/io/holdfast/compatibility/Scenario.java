@@ -166,6 +166,11 @@ final class Scenario {
 
     private void maintenance() throws Exception {
         commands.run("gc");
+        commands.run("quota set jobs --bytes 1MiB --objects 100");
+        commands.run("quota set door");
+        commands.run("quota remove door");
+        commands.run("usage");
+        commands.run("usage jobs");
         commands.run("snapshot n1");
         commands.run("backup {folder}/backup");
         commands.run("leader transfer n1");

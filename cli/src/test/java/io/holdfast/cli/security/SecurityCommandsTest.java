@@ -110,6 +110,17 @@ class SecurityCommandsTest {
             play("""
                     set jobs/n 7 --token-file @/token         | 0
                     set other 7 --token-file @/token          | 1 .* 'ann' lacks the right
+                    set other/n 7 ROOT                        | 0
+                    quota set jobs/ --bytes lots ROOT         | 2 .* --bytes is 'lots'
+                    quota set jobs/ --bytes 1KiB --objects 1 ROOT | 0 quota of 'jobs/' set
+                    set jobs/m 7 --token-file @/token         | 1 .* 'jobs/' has a quota of 1 objects and uses 1
+                    usage --token-file @/token                | 0 PREFIX [A-Z ]* jobs/ 262 B 1.0 KiB 1 1$
+                    usage jobs/n -o json --token-file @/token | 0 .."prefix":"jobs/n","bytes":"262","objects":"1"
+                    usage job --token-file @/token            | 1 .* lacks the right 'read'
+                    usage ROOT                                | 0 .* .all. 525 B - 2 - jobs/ .* other/ 263 B
+                    quota remove jobs/ --token-file @/token   | 1 .* lacks the right 'admin'
+                    quota remove jobs/ ROOT                   | 0
+                    quota remove jobs/ ROOT                   | 1 .* has no quota
                     user list --token-file @/token            | 1 .* lacks the right 'admin'
                     grant remove jobs read,write --prefix jobs/ ROOT | 0
                     get jobs/n --token-file @/token           | 1 .* lacks the right 'read'

@@ -2,6 +2,7 @@
 package io.holdfast.server.admin;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
@@ -15,6 +16,7 @@ import io.holdfast.protocol.v1.EndSessionRequest;
 import io.holdfast.protocol.v1.EndSessionResponse;
 import io.holdfast.protocol.v1.GarbageCollected;
 import io.holdfast.protocol.v1.GetAccessRequest;
+import io.holdfast.protocol.v1.GetUsageRequest;
 import io.holdfast.protocol.v1.IdentifyRequest;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.LeadershipTransferred;
@@ -24,6 +26,8 @@ import io.holdfast.protocol.v1.MemberReplaced;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.PreVoteRequest;
 import io.holdfast.protocol.v1.PreVoteResponse;
+import io.holdfast.protocol.v1.QuotaChange;
+import io.holdfast.protocol.v1.QuotaChanged;
 import io.holdfast.protocol.v1.RemoveMemberRequest;
 import io.holdfast.protocol.v1.ReplaceMemberRequest;
 import io.holdfast.protocol.v1.SessionPage;
@@ -36,6 +40,7 @@ import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.protocol.v1.StatusRequest;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
 import io.holdfast.protocol.v1.TransferLeadershipRequest;
+import io.holdfast.protocol.v1.UsageReport;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
@@ -269,6 +274,23 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     public void changeAccess(AccessChange change, StreamObserver<AccessChanged> caller) {
         long user = CallGuard.login().user();
         calls.run(caller, () -> operations.changeAccess(user, change));
+    }
+
+    @Override
+    public void changeQuota(QuotaChange change, StreamObserver<QuotaChanged> caller) {
+        long user = CallGuard.login().user();
+        calls.run(caller, () -> new UsageAdministration(leader(), gateway).change(user, change));
+    }
+
+    @Override
+    public void getUsage(GetUsageRequest request, StreamObserver<UsageReport> caller) {
+        Login login = CallGuard.login();
+        Status denied = request.hasPrefix() ? operations.usageDenial(login, request.getPrefix()) : null;
+        if (denied != null) {
+            caller.onError(denied.asRuntimeException());
+        } else {
+            staleReads.run(caller, () -> operations.usage(login.user(), request));
+        }
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class CallGuard implements ServerInterceptor {
             AdminGrpc.getIdentifyMethod().getFullMethodName(),
             AdminGrpc.getPreVoteMethod().getFullMethodName());
 
-    private static final Set<String> FOR_USERS = Set.of("Status", "StaleRead", "ServerReflectionInfo");
+    private static final Set<String> FOR_USERS = Set.of("Status", "StaleRead", "GetUsage", "ServerReflectionInfo");
 
     /** Methods for administrators that change nothing and contain no data of objects. */
     private static final Set<String> NOT_AUDITED = Set.of("GetAccess", "GetStateHash", "ListSessions");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.admin;
 
+import io.grpc.Status;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.UnknownFields;
 import io.holdfast.protocol.v1.AccessChange;
@@ -8,15 +9,18 @@ import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.EndSessionResponse;
+import io.holdfast.protocol.v1.GetUsageRequest;
 import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.LeadershipTransferred;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.SessionPage;
 import io.holdfast.protocol.v1.SnapshotTaken;
 import io.holdfast.protocol.v1.Token;
+import io.holdfast.protocol.v1.UsageReport;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.config.NodeConfig;
@@ -24,6 +28,7 @@ import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.MemberDisks;
 import io.holdfast.server.raft.RaftNode;
+import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.UserRequest;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -138,6 +143,23 @@ public final class NodeOperations {
             throw new IOException(outcome.getRefused().getDetail());
         }
         return result.setRevision(outcome.getDone().getRevision()).build();
+    }
+
+    /** Returns why a user may not see the usage of a prefix, and records that in the audit log; null if it may. */
+    @Nullable
+    Status usageDenial(Login login, String prefix) {
+        Policy policy = security.policy().get();
+        if (policy.covers(login.user(), prefix)) {
+            return null;
+        }
+        String detail = policy.denial(login.user(), Right.RIGHT_READ, "all names with that prefix")
+                .getDetail();
+        security.audit().record(login.name(), login.address(), "GetUsage", AuditEvent.Outcome.REFUSED, detail);
+        return Status.PERMISSION_DENIED.withDescription(detail);
+    }
+
+    UsageReport usage(long user, GetUsageRequest request) throws IOException {
+        return new UsageAdministration(raft(), gateway).report(security.policy().get(), user, request);
     }
 
     AccessRules access() {

@@ -32,7 +32,7 @@ public final class UnitParser {
     }
 
     /** Returns a size in bytes; empty if the text is not a size. */
-    static Optional<Long> size(String text) {
+    public static Optional<Long> size(String text) {
         Matcher matcher = SIZE.matcher(text);
         if (!matcher.matches()) {
             return Optional.empty();

@@ -146,7 +146,7 @@ public final class NodeMetrics implements AutoCloseable {
         StateMetrics ofState = state;
         if (ofState != null) {
             ofState.update();
-            ofState.showQueues(policy, user);
+            ofState.show(policy, user);
         }
         return registry.scrape(contentType);
     }

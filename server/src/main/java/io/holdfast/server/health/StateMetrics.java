@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Metrics of waits and of named queues. They are read from a cursor, so they do not delay the log. */
+/** Metrics of waits, named queues and usage. They are read from a cursor, so they do not delay the log. */
 final class StateMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(StateMetrics.class);
     private static final int PAGE = 1_000;
@@ -36,6 +36,7 @@ final class StateMetrics {
     private final RaftNode raft;
     private final Optional<String> queuePrefix;
     private final LabelledGauges<Inspection> queues;
+    private final UsageMetrics usage;
     private final AtomicLong waiters = new AtomicLong();
     private final AtomicLong oldestNanos = new AtomicLong();
     private List<Inspection> inspected = List.of();
@@ -45,6 +46,7 @@ final class StateMetrics {
     StateMetrics(MeterRegistry registry, RaftNode raft, Optional<String> queuePrefix) {
         this.raft = raft;
         this.queuePrefix = queuePrefix;
+        this.usage = new UsageMetrics(registry);
         this.queues = new LabelledGauges<>(registry, "queue", Inspection::getName)
                 .add(
                         "queue.items",
@@ -74,6 +76,7 @@ final class StateMetrics {
         }
         try (StateCursor state = raft.openCursor()) {
             countWaits(state);
+            usage.read(state);
             queuePrefix.ifPresent(prefix -> inspected = inspectQueues(state, prefix));
         } catch (IOException | IllegalStateException e) {
             LOG.debug("state not readable, keeping its metrics cause={}", e.toString());
@@ -81,8 +84,9 @@ final class StateMetrics {
         nextAt = began + Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - began));
     }
 
-    /** Leaves only the series of the queues that a user may inspect, until the next call. */
-    void showQueues(Policy policy, long user) {
+    /** Leaves only the series of the queues and prefixes that a user may inspect, until the next call. */
+    void show(Policy policy, long user) {
+        usage.show(policy, user);
         List<Inspection> visible = inspected.stream()
                 .filter(queue -> Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_MANAGE)
                         .anyMatch(right -> policy.allows(user, right, queue.getName())))

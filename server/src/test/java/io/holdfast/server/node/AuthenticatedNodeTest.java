@@ -121,7 +121,7 @@ class AuthenticatedNodeTest {
         assertThat(methodsNotRefused(node.anonymous(), Status.Code.UNAUTHENTICATED))
                 .containsExactlyInAnyOrder("Identify", "PreVote");
         assertThat(methodsNotRefused(ann, Status.Code.PERMISSION_DENIED))
-                .containsExactlyInAnyOrder("Identify", "PreVote", "Status", "StaleRead");
+                .containsExactlyInAnyOrder("Identify", "PreVote", "Status", "StaleRead", "GetUsage");
         eventually(
                 "it is audited",
                 SecureNode.PATIENCE,
