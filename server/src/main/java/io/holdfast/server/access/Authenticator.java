@@ -112,7 +112,8 @@ public final class Authenticator implements AutoCloseable {
         Optional<String> token = credentials.after("Bearer");
         if (token.isPresent()) {
             return token.get().startsWith(RecoveryToken.PREFIX)
-                    ? passwords.run(() -> byRecoveryToken(token.get(), credentials.address(), policy))
+                    ? passwords.run(
+                            credentials.address(), () -> byRecoveryToken(token.get(), credentials.address(), policy))
                     : CompletableFuture.completedFuture(byToken(token.get(), credentials.address(), policy));
         }
         Map.Entry<String, String> pair = basic(credentials)
@@ -239,7 +240,7 @@ public final class Authenticator implements AutoCloseable {
             user.setPasswordHash(
                     bytes == 0
                             ? ""
-                            : passwords.run(() -> Passwords.hash(password)).join());
+                            : passwords.run("", () -> Passwords.hash(password)).join());
         }
     }
 

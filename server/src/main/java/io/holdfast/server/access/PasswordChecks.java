@@ -12,8 +12,8 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.holdfast.protocol.v1.User;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +29,13 @@ import java.util.function.Supplier;
  */
 final class PasswordChecks implements AutoCloseable {
     static final int FAILURES = 10;
-    private static final int QUEUED = 64;
+    static final int QUEUED = 64;
     private static final int REMEMBERED = 10_000;
 
     private final LongSupplier nanoTime;
     private final ThreadPoolExecutor thread;
+    /** Shares of addresses, because the user of a caller is not known before the check. */
+    private final UserShares shares = new UserShares(QUEUED);
 
     /** Keyed hash for the cache, which must not contain passwords. */
     private final HashFunction fingerprint;
@@ -55,7 +57,7 @@ final class PasswordChecks implements AutoCloseable {
                 1,
                 0,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUED),
+                new LinkedBlockingQueue<>(), // the shares bound it
                 new ThreadFactoryBuilder()
                         .setNameFormat("passwords-" + node)
                         .setDaemon(true)
@@ -80,7 +82,7 @@ final class PasswordChecks implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        CompletableFuture<Boolean> result = run(() -> Passwords.matches(password, user.getPasswordHash()));
+        CompletableFuture<Boolean> result = run(address, () -> Passwords.matches(password, user.getPasswordHash()));
         results.put(key, result);
         allowed.take(nanoTime.getAsLong()); // before the result, so that parallel guesses count too
         return result;
@@ -89,15 +91,29 @@ final class PasswordChecks implements AutoCloseable {
     /**
      * Runs a slow task on the thread.
      *
+     * @param address the address of the caller; empty for an administrator
      * @throws LoginException if too many tasks wait
      */
-    <T> CompletableFuture<T> run(Supplier<T> task) {
-        try {
-            return CompletableFuture.supplyAsync(task, thread);
-        } catch (RejectedExecutionException e) {
-            throw new LoginException(
-                    "The node checks too many passwords (limit " + QUEUED + "). Try again later.", true);
+    <T> CompletableFuture<T> run(String address, Supplier<T> task) {
+        long caller = fingerprint.hashString(address, UTF_8).asLong();
+        if (!shares.tryTake(caller)) {
+            throw tooMany();
         }
+        try {
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        shares.release(caller);
+                        return task.get();
+                    },
+                    thread);
+        } catch (RejectedExecutionException e) { // the node stops
+            shares.release(caller);
+            throw tooMany();
+        }
+    }
+
+    private static LoginException tooMany() {
+        return new LoginException("The node checks too many passwords (limit " + QUEUED + "). Try again later.", true);
     }
 
     @Override

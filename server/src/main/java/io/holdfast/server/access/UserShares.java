@@ -23,8 +23,18 @@ public final class UserShares {
     /** Creates an empty pool. The share and the reserve are at least 1. */
     public UserShares(int limit) {
         this.limit = limit;
-        this.share = Math.max(1, limit / 16);
-        this.reserve = Math.max(1, limit / 4);
+        this.share = share(limit);
+        this.reserve = reserve(limit);
+    }
+
+    /** Returns the number of uses up to which a user may use the reserve of a pool. */
+    public static int share(int limit) {
+        return Math.max(1, limit / 16);
+    }
+
+    /** Returns the size of the reserve of a pool. */
+    public static int reserve(int limit) {
+        return Math.max(1, limit / 4);
     }
 
     /** Counts a use and returns true; or returns false if the user may have no more. */

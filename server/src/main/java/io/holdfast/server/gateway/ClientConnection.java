@@ -13,6 +13,8 @@ public final class ClientConnection {
     private final String address;
     private final Runnable close;
     private final Quota ofUsers;
+    private final ConnectionReserve reserve;
+    private final boolean isInReserve;
     private final Set<String> users = new HashSet<>();
     private boolean closed;
     private volatile @Nullable X509Certificate certificate;
@@ -20,7 +22,9 @@ public final class ClientConnection {
     private volatile boolean used;
     private volatile boolean trusted;
 
-    ClientConnection(String address, Runnable close, Quota ofUsers) {
+    ClientConnection(String address, Runnable close, Quota ofUsers, ConnectionReserve reserve, boolean isInReserve) {
+        this.reserve = reserve;
+        this.isInReserve = isInReserve;
         this.address = address;
         this.close = close;
         this.ofUsers = ofUsers;
@@ -82,6 +86,13 @@ public final class ClientConnection {
             ofUsers.release(login.name());
             return "The user " + ofUsers.refuse(login.name());
         }
+        String full = reserve.take(login.name(), isInReserve);
+        if (full != null) {
+            ofUsers.release(login.name());
+            refuseCalls(full);
+            close();
+            return full;
+        }
         users.add(login.name());
         return null;
     }
@@ -89,6 +100,7 @@ public final class ClientConnection {
     synchronized void closed() {
         closed = true;
         users.forEach(ofUsers::release);
+        users.forEach(reserve::release);
         users.clear();
     }
 }

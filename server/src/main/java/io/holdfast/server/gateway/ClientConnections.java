@@ -34,16 +34,27 @@ public final class ClientConnections implements ServerInterceptor {
     private final ConcurrentHashMap<SocketAddress, ClientConnection> open = new ConcurrentHashMap<>();
     private final Quota ofAddresses;
     private final Quota ofUsers;
+    private final ConnectionReserve reserve;
     private final BooleanSupplier needsCredentials;
 
     /** Connection and credentials of a call. */
     public record Origin(ClientConnection connection, Credentials credentials) {}
 
     /** Creates the registry of a node. */
-    public ClientConnections(SecurityConfig.Quotas quotas, LimitMetrics metrics, BooleanSupplier needsCredentials) {
+    public ClientConnections(
+            SecurityConfig.Quotas quotas,
+            ConnectionReserve reserve,
+            LimitMetrics metrics,
+            BooleanSupplier needsCredentials) {
+        this.reserve = reserve;
         this.ofAddresses = new Quota("limits.connections-per-address", quotas.connectionsPerAddress(), metrics);
         this.ofUsers = new Quota("limits.connections-per-user", quotas.connectionsPerUser(), metrics);
         this.needsCredentials = needsCredentials;
+    }
+
+    /** Returns the number of connections that the node accepts above its limit. Without users, there are no shares. */
+    public int reserve() {
+        return needsCredentials.getAsBoolean() ? reserve.size() : 0;
     }
 
     /**
@@ -54,7 +65,8 @@ public final class ClientConnections implements ServerInterceptor {
      */
     public @Nullable ClientConnection accepted(SocketAddress peer, Runnable close) {
         String address = PortTls.addressOf(peer);
-        ClientConnection connection = new ClientConnection(address, close, ofUsers);
+        ClientConnection connection =
+                new ClientConnection(address, close, ofUsers, reserve, reserve() > 0 && reserve.isNeeded(open.size()));
         int excess = ofAddresses.take(address);
         if (excess > 0) {
             connection.refuseCalls("The address " + ofAddresses.refuse(address));

@@ -4,6 +4,8 @@ package io.holdfast.server.gateway;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,10 +109,14 @@ final class FlowControl {
         }
     }
 
-    /** Ends the streams with the most unsent results until their sum is within {@code limits.unsent-bytes}. */
+    /** Ends the largest streams of the user with the most unsent results, down to {@code limits.unsent-bytes}. */
     void endSlowReaders() {
         while (unsentBytes.get() > limits.unsentBytes()) {
-            Optional<SessionStream> largest = largest(stream -> true, Comparator.comparing(SessionStream::unsentBytes));
+            Map<Long, Long> ofUsers = new HashMap<>();
+            open.forEach(stream -> ofUsers.merge(stream.identity.caller().user(), stream.unsentBytes(), Long::sum));
+            Comparator<SessionStream> byUser = Comparator.comparing(
+                    stream -> ofUsers.getOrDefault(stream.identity.caller().user(), 0L));
+            Optional<SessionStream> largest = largest(stream -> true, byUser.thenComparing(SessionStream::unsentBytes));
             if (largest.isEmpty() || largest.get().unsentBytes() == 0) {
                 return;
             }

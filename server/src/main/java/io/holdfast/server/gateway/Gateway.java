@@ -77,10 +77,10 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         this.cursors = new OpenCursors(node);
         this.keepAlives = new KeepAliveReceiver(batcher, unopened, leadership, this::hasStream);
         FlowControl flow = new FlowControl(config.limits(), batcher);
-        OpenStreams open = new OpenStreams(counts.connections(), unopened, metrics.limits());
-        this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
         Permissions permissions = new Permissions(leadership, security);
-        StreamLogins logins = new StreamLogins(security.authenticator(), permissions);
+        OpenStreams open = new OpenStreams(counts.connections(), unopened, permissions::areEnforced, metrics.limits());
+        this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
+        StreamLogins logins = new StreamLogins(security.authenticator(), permissions, open);
         SessionHandshake handshake =
                 new SessionHandshake(config, directory, batcher, sessionLimit, logins, leadership, streams, metrics);
         this.delivery = new ResultDelivery(leadership, streams, handshake, cursors, operators, batcher, flow, metrics);

@@ -45,6 +45,11 @@ final class Permissions {
         return term == null ? Policy.OPEN : term.kernel().policy();
     }
 
+    /** Returns whether this node leads a cluster with authentication. */
+    boolean areEnforced() {
+        return policy().isEnabled();
+    }
+
     /** Returns why the user of the stream may not send the command; null if it may, or if that is not known yet. */
     @Nullable
     Refusal refusal(StreamIdentity identity, Command command) {

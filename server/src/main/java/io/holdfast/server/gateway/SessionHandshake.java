@@ -194,7 +194,7 @@ final class SessionHandshake {
         String full = quotas.begin(stream);
         stream.claimed(() -> quotas.release(stream));
         if (full == null) {
-            full = limit.begin();
+            full = limit.begin(quotas.sessionsOf(stream.identity.login()));
         }
         if (full != null) {
             stream.refuse(full, true);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import io.holdfast.server.access.UserShares;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the sessions of the cluster to {@code limits.sessions}. The leader refuses to open more. It counts the
  * sessions that are open, and those that are being opened by entries in the log. An existing session can always be
- * resumed.
+ * resumed. Above the limit, there is a reserve as in {@link UserShares}.
  */
 final class SessionLimit {
     static final String NAME = "limits.sessions";
@@ -31,11 +32,16 @@ final class SessionLimit {
         return open.getAsLong();
     }
 
-    /** Counts a session that is being opened. Returns the refusal for the client if the limit is reached, else null. */
+    /**
+     * Counts a session that is being opened. Returns the refusal for the client if the limit is reached, else null.
+     *
+     * @param ofUser number of sessions of its user, including this one; 0 if it has no user
+     */
     @Nullable
-    String begin() {
+    String begin(int ofUser) {
+        long reserve = ofUser > 0 && ofUser <= UserShares.share(limit) ? UserShares.reserve(limit) : 0;
         int before = opening.getAndIncrement();
-        if (open.getAsLong() + before < limit) {
+        if (open.getAsLong() + before < limit + reserve) {
             return null;
         }
         ended();

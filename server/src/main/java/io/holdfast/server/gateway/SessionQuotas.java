@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.access.Quota;
+import io.holdfast.server.access.UserShares;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.util.HashMap;
@@ -23,6 +26,8 @@ final class SessionQuotas {
     /** Sessions by their id, and those that are being opened by their stream. */
     private final Map<Object, Slot> slots = new HashMap<>();
 
+    private final Multiset<Long> users = HashMultiset.create();
+
     private record Slot(Login login, @Nullable RequestRate rate) {}
 
     SessionQuotas(SecurityConfig.Quotas quotas, LimitMetrics metrics) {
@@ -35,6 +40,7 @@ final class SessionQuotas {
     synchronized @Nullable String begin(SessionStream stream) {
         Login login = stream.identity.login();
         slots.put(stream, new Slot(login, null));
+        users.add(login.user());
         boolean isUserFull = ofUsers.take(login.name()) > 0;
         boolean isAddressFull = ofAddresses.take(login.address()) > 0;
         if (!isUserFull && !isAddressFull) {
@@ -51,6 +57,7 @@ final class SessionQuotas {
         release(stream);
         Login login = stream.identity.login();
         return slots.computeIfAbsent(session, id -> {
+                    users.add(login.user());
                     ofUsers.take(login.name());
                     ofAddresses.take(login.address());
                     return new Slot(
@@ -60,10 +67,16 @@ final class SessionQuotas {
                 .rate();
     }
 
+    /** Returns the number of sessions of the caller's user; 0 if it has no user. */
+    synchronized int sessionsOf(Login login) {
+        return login.user() == UserShares.NO_USER ? 0 : users.count(login.user());
+    }
+
     /** Ends the count of a session, or of a stream that opens one. */
     synchronized void release(Object sessionOrStream) {
         Slot slot = slots.remove(sessionOrStream);
         if (slot != null) {
+            users.remove(slot.login().user());
             ofUsers.release(slot.login().name());
             ofAddresses.release(slot.login().address());
         }

@@ -13,8 +13,10 @@ import java.util.concurrent.CompletableFuture;
 final class StreamLogins {
     private final Authenticator authenticator;
     private final Permissions permissions;
+    private final OpenStreams open;
 
-    StreamLogins(Authenticator authenticator, Permissions permissions) {
+    StreamLogins(Authenticator authenticator, Permissions permissions, OpenStreams open) {
+        this.open = open;
         this.authenticator = authenticator;
         this.permissions = permissions;
     }
@@ -32,9 +34,12 @@ final class StreamLogins {
                 });
     }
 
-    private static void continueAs(Login login, SessionStream stream, Runnable action) {
+    private void continueAs(Login login, SessionStream stream, Runnable action) {
         try {
             String tooMany = stream.identity.loggedIn(login);
+            if (tooMany == null) {
+                tooMany = open.loggedIn(stream, login.user());
+            }
             if (tooMany != null) {
                 stream.refuse(tooMany, true);
             } else {

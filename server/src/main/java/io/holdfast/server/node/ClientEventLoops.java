@@ -92,7 +92,7 @@ final class ClientEventLoops implements AutoCloseable {
 
     /** Prepares an accepted connection. Returns false if it is above a limit. */
     private boolean admit(Channel connection) {
-        if (open.get() >= limit) { // only the accepting thread adds connections
+        if (open.get() - connections.reserve() >= limit) { // only the accepting thread adds connections
             metrics.refused(LIMIT);
             return false;
         }

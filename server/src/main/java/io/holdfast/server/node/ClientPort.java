@@ -11,6 +11,7 @@ import io.holdfast.server.admin.NodeSecurity;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.ClientConnections;
+import io.holdfast.server.gateway.ConnectionReserve;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.io.IOException;
 import java.util.List;
@@ -50,13 +51,15 @@ final class ClientPort implements AutoCloseable {
     ClientPort(NodeConfig config, NodeSecurity security, LimitMetrics metrics) {
         this.address = config.self().client();
         this.guard = security.guard();
+        int sockets = FileDescriptors.connections(config.limits().counts().connections());
         this.connections = new ClientConnections(
                 config.security().quotas(),
+                new ConnectionReserve(sockets, FileDescriptors.reserve(sockets)),
                 metrics,
                 () -> security.policy().get().isEnabled());
         this.eventLoops = new ClientEventLoops(
                 config.self().name(),
-                FileDescriptors.connections(config.limits().counts().connections()),
+                sockets,
                 metrics,
                 connections,
                 security.tls().client());

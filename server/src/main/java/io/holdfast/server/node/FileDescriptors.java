@@ -2,6 +2,8 @@
 package io.holdfast.server.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.holdfast.server.access.UserShares;
+import io.holdfast.server.gateway.ConnectionReserve;
 import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,15 @@ final class FileDescriptors {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? connections(configured, system.getMaxFileDescriptorCount())
                 : configured;
+    }
+
+    /** Returns the number of further connections for the shares of users, as far as there are file descriptors. */
+    static int reserve(int connections) {
+        long descriptors = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
+        long wanted = Math.max(ConnectionReserve.CONNECTIONS_OF_A_CLIENT, UserShares.reserve(connections));
+        return (int) Math.max(0, Math.min(wanted, descriptors - RESERVED - connections));
     }
 
     static int connections(int configured, long descriptors) {

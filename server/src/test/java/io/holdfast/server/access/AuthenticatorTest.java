@@ -105,6 +105,27 @@ class AuthenticatorTest {
     }
 
     @Test
+    void addressThatFillsTheQueueOfChecks_leavesRoomForOthers() {
+        CompletableFuture<Boolean> busy = new CompletableFuture<>();
+        CompletableFuture<Boolean> gate = new CompletableFuture<>();
+        try (PasswordChecks checks = new PasswordChecks("n1", () -> 0)) {
+            CompletableFuture<Boolean> unused = checks.run("attacker", () -> busy.complete(true) && gate.join());
+            busy.join();
+            for (int i = 0; i < PasswordChecks.QUEUED; i++) {
+                unused = checks.run("attacker", () -> false);
+            }
+
+            assertThatThrownBy(() -> checks.run("attacker", () -> false)).hasMessageContaining("too many passwords");
+            CompletableFuture<Boolean> other = checks.run("other", () -> true);
+            gate.complete(true);
+            assertThat(other.join()).isTrue();
+            assertThat(checks.run("attacker", () -> true).join()).isTrue();
+        } finally {
+            gate.complete(true);
+        }
+    }
+
+    @Test
     void guessing_isLimitedForOneUserAndAddress() {
         String right = Credentials.basic("ann", PASSWORD);
         assertThat(result(right, "other")).isEqualTo("ann");

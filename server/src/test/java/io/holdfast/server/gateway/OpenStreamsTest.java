@@ -29,6 +29,7 @@ class OpenStreamsTest {
             Securities.standalone());
     private final List<FakeClient> clients = new ArrayList<>();
     private UnopenedStreams unopened;
+    private boolean hasUsers;
 
     @AfterEach
     void close() {
@@ -38,7 +39,7 @@ class OpenStreamsTest {
     private OpenStreams streams(int connections, int most) {
         LimitMetrics metrics = new LimitMetrics(registry);
         unopened = new UnopenedStreams(most, metrics);
-        return new OpenStreams(connections, unopened, metrics);
+        return new OpenStreams(connections, unopened, () -> hasUsers, metrics);
     }
 
     private SessionStream connect(OpenStreams streams, long now) {
@@ -83,6 +84,22 @@ class OpenStreamsTest {
         streams.remove(second);
         streams.remove(second); // the end of a refused stream removes it again
         assertThat(used(OpenStreams.NAME)).isEqualTo(2);
+    }
+
+    @Test
+    void streamAboveTheLimit_isForAUserWithinItsShare() {
+        hasUsers = true;
+        OpenStreams streams = streams(1, 100);
+        SessionStream first = connect(streams, 0);
+        SessionStream second = connect(streams, 0);
+        assertThat(streams.loggedIn(first, 1)).isNull();
+
+        assertThat(streams.loggedIn(second, 1)).contains(OpenStreams.NAME);
+        assertThat(streams.loggedIn(second, 2)).isNull();
+        connect(streams, 0);
+        assertThat(refusalOf(2).getDetail()).contains(OpenStreams.NAME);
+        streams.remove(first);
+        assertThat(streams.loggedIn(connect(streams, 0), 1)).isNull();
     }
 
     @Test

@@ -22,7 +22,7 @@ class SessionLimitTest {
     void session_aboveTheLimit_isRefused_byName() {
         open.set(3);
 
-        assertThat(limit.begin())
+        assertThat(limit.begin(0))
                 .isEqualTo("The cluster has reached its limit of 3 open sessions (limits.sessions). Close unused"
                         + " clients, or"
                         + " raise the limit on all nodes; then try again.");
@@ -33,31 +33,40 @@ class SessionLimitTest {
                 .isEqualTo(1);
 
         open.set(2);
-        assertThat(limit.begin()).isNull();
+        assertThat(limit.begin(0)).isNull();
+    }
+
+    @Test
+    void reserve_servesOnlyUsersWithinTheirShare_untilItIsFull() {
+        open.set(3);
+
+        assertThat(limit.begin(2)).isNotNull();
+        assertThat(limit.begin(1)).isNull();
+        assertThat(limit.begin(1)).isNotNull();
     }
 
     @Test
     void sessionsThatAreBeingOpened_areCounted() {
         open.set(1);
 
-        assertThat(limit.begin()).isNull();
-        assertThat(limit.begin()).isNull();
-        assertThat(limit.begin()).isNotNull();
+        assertThat(limit.begin(0)).isNull();
+        assertThat(limit.begin(0)).isNull();
+        assertThat(limit.begin(0)).isNotNull();
 
         opens();
         opens();
-        assertThat(limit.begin()).isNotNull();
+        assertThat(limit.begin(0)).isNotNull();
     }
 
     @Test
     void sessionsWhoseOpeningWasLost_areNotCounted() {
-        assertThat(limit.begin()).isNull();
-        assertThat(limit.begin()).isNull();
+        assertThat(limit.begin(0)).isNull();
+        assertThat(limit.begin(0)).isNull();
         limit.clear();
 
         opens(); // the entry was in the log nevertheless
-        assertThat(limit.begin()).isNull();
-        assertThat(limit.begin()).isNull();
-        assertThat(limit.begin()).isNotNull();
+        assertThat(limit.begin(0)).isNull();
+        assertThat(limit.begin(0)).isNull();
+        assertThat(limit.begin(0)).isNotNull();
     }
 }

@@ -15,6 +15,7 @@ import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.ValueAnswer;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Requests;
+import io.holdfast.statemachine.access.Caller;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,6 +182,23 @@ class SlowReadersTest {
         assertThat(refused("limits.unsent-bytes")).isEqualTo(1);
         assertThat(clients).filteredOn(each -> each.completed).containsExactly(clients.get(4));
         assertThat(clients.get(4).status.getDescription()).contains("limits.unsent-bytes");
+        assertThat(client.completed).isFalse();
+    }
+
+    @Test
+    void total_isBounded_atTheCostOfTheUserWithMost() {
+        client.ready = false;
+        stream.identity.attached(new Caller(1, 1));
+        answer(stream, 8);
+        for (int i = 0; i < 3; i++) {
+            FakeClient each = new FakeClient();
+            SessionStream of = leader.greet(each);
+            of.identity.attached(new Caller(2, 2));
+            each.ready = false;
+            answer(of, 4);
+        }
+
+        assertThat(refused("limits.unsent-bytes")).isEqualTo(1);
         assertThat(client.completed).isFalse();
     }
 
