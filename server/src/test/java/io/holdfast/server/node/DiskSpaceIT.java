@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeleteObject;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
+import io.holdfast.protocol.v1.Value;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.fixture.RawStream;
@@ -49,12 +50,22 @@ class DiskSpaceIT {
             cluster.start("n1");
             try (RawStream stream = RawStream.to(cluster.client(cluster.leader()))) {
                 stream.open();
-                assertThat(stream.call(Requests.openDict(1, "large")).getDone().hasOpened())
-                        .isTrue();
+                long dict = stream.call(Requests.openDict(1, "large"))
+                        .getDone()
+                        .getOpened()
+                        .getObject();
                 assertThat(stream.call(Requests.openDict(2, "new")).getRefused().getBound())
                         .isEqualTo("disk.low");
+                Value value = Requests.binary(new byte[VALUE_BYTES]);
+                assertThat(stream.call(Requests.put(3, dict, Requests.integer(0), value))
+                                .hasDone())
+                        .isTrue();
+                assertThat(stream.call(Requests.put(4, dict, Requests.integer(VALUES), value))
+                                .getRefused()
+                                .getBound())
+                        .isEqualTo("disk.low");
                 Command delete = Command.newBuilder()
-                        .setSequence(3)
+                        .setSequence(5)
                         .setDelete(DeleteObject.newBuilder().setName("large"))
                         .build();
                 assertThat(stream.call(delete).hasDone()).isTrue();
