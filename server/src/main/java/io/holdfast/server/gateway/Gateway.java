@@ -53,13 +53,13 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     final ResultDelivery delivery;
 
     /**
-     * @param lowDisk returns the name of a node whose disk is low: commands that make the state grow are refused then
+     * @param lowDisk returns a node whose disk is low: commands that make the state grow are refused then
      */
     public Gateway(
             NodeConfig config,
             ClusterDirectory directory,
             GatewayMetrics metrics,
-            Supplier<Optional<String>> lowDisk,
+            Supplier<Optional<LowDisk>> lowDisk,
             GatewaySecurity security) {
         String node = config.self().name();
         NodeConfig.Counts counts = config.limits().counts();
@@ -78,10 +78,10 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         this.cursors = new OpenCursors(node);
         this.keepAlives = new KeepAliveReceiver(batcher, unopened, leadership, this::hasStream);
         FlowControl flow = new FlowControl(config.limits(), batcher);
-        OpenStreams open = new OpenStreams(counts.connections(), unopened, metrics.limits());
-        this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
         Permissions permissions = new Permissions(leadership, security);
-        StreamLogins logins = new StreamLogins(security.authenticator(), permissions);
+        OpenStreams open = new OpenStreams(counts.connections(), unopened, permissions::areEnforced, metrics.limits());
+        this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
+        StreamLogins logins = new StreamLogins(security.authenticator(), permissions, open);
         SessionHandshake handshake =
                 new SessionHandshake(config, directory, batcher, sessionLimit, logins, leadership, streams, metrics);
         this.delivery = new ResultDelivery(leadership, streams, handshake, cursors, operators, batcher, flow, metrics);

@@ -156,7 +156,7 @@ public final class NodeMetrics implements AutoCloseable {
         updates.forEach(Runnable::run);
         StateMetrics ofState = state;
         if (ofState != null) {
-            ofState.showQueues(policy, user);
+            ofState.show(policy, user);
         }
         return registry.scrape(contentType);
     }

@@ -121,12 +121,12 @@ final class Backlog {
                 context.limitWork(context.budget().item(before, meta.getItemsReceived() - meta.getItemsApplied()));
             }
             applier.apply(item, term);
+            context.usage().settle(); // also, no later fault undoes the item
             context.limitWork(context.budget().items());
             Watch own = watches.peek();
             if (own != null && own.first() <= context.meta().getItemsApplied()) {
                 own.listener().onItem(item, context.rows().work() - before);
             }
-            context.rows().keep(); // no later fault undoes the item
             context.meta().setItemsApplied(context.meta().getItemsApplied() + 1);
             notifyListeners();
         }
