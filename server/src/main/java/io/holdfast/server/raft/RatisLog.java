@@ -67,15 +67,31 @@ final class RatisLog implements ReplicatedLog {
         if (last > info.getLastAppliedIndex() || !members.getPreviousPeers().isEmpty()) {
             return append(batch); // the state or the voters are about to change
         }
-        List<RaftPeerId> voters =
-                members.getCurrentPeers().stream().map(RaftPeer::getId).toList();
-        BooleanSupplier isLeading = () -> info.isAlive()
+        return SocketRpc.roundsOf(division)
+                .begin(term, division.getId(), voters(members), leads(members))
+                .thenRun(() -> reader.accept(batch));
+    }
+
+    @Override
+    public CompletableFuture<Void> confirmTerm() {
+        RaftConfiguration members = division.getRaftConf();
+        if (members.getLogEntryIndex() > division.getInfo().getLastAppliedIndex()
+                || !members.getPreviousPeers().isEmpty()) {
+            return CompletableFuture.failedFuture(new IOException("the voters are about to change"));
+        }
+        return SocketRpc.roundsOf(division).beginForLeases(term, division.getId(), voters(members), leads(members));
+    }
+
+    private static List<RaftPeerId> voters(RaftConfiguration members) {
+        return members.getCurrentPeers().stream().map(RaftPeer::getId).toList();
+    }
+
+    private BooleanSupplier leads(RaftConfiguration members) {
+        DivisionInfo info = division.getInfo();
+        return () -> info.isAlive()
                 && info.isLeader()
                 && info.getCurrentTerm() == term
                 && division.getRaftConf().getLogEntryIndex() == members.getLogEntryIndex();
-        return SocketRpc.roundsOf(division)
-                .begin(term, division.getId(), voters, isLeading)
-                .thenRun(() -> reader.accept(batch));
     }
 
     /** Throws the failure that the reply contains, if any. */

@@ -21,4 +21,12 @@ public interface ReplicatedLog {
     default CompletableFuture<Void> confirm(LogBatch batch) {
         return append(batch);
     }
+
+    /**
+     * Confirms without any disk that no later leader was elected before this call. Batches may be in flight. The future
+     * fails if the log cannot confirm that now, or if this method is called again.
+     */
+    default CompletableFuture<Void> confirmTerm() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("this log confirms only batches"));
+    }
 }

@@ -25,10 +25,13 @@ public final class LeadershipRounds {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable Round> current = new AtomicReference<>();
 
+    private final AtomicReference<@Nullable Round> forLeases = new AtomicReference<>();
+
     LeadershipRounds() {}
 
     /** One round, with the voters that have not replied yet. */
     static final class Round {
+        private final long begun = System.nanoTime();
         private final long term;
         private final Collection<RaftPeerId> voters;
         private final Set<RaftPeerId> silent = ConcurrentHashMap.newKeySet();
@@ -63,8 +66,20 @@ public final class LeadershipRounds {
             long term, RaftPeerId leader, Collection<RaftPeerId> voters, BooleanSupplier isLeading) {
         Round round = new Round(term, voters);
         fail(current.getAndSet(round));
+        return start(round, leader, isLeading);
+    }
+
+    /** Begins a round like {@link #begin}, beside the rounds of that method. It confirms keep-alives. */
+    public CompletableFuture<Void> beginForLeases(
+            long term, RaftPeerId leader, Collection<RaftPeerId> voters, BooleanSupplier isLeading) {
+        Round round = new Round(term, voters);
+        fail(forLeases.getAndSet(round));
+        return start(round, leader, isLeading);
+    }
+
+    private CompletableFuture<Void> start(Round round, RaftPeerId leader, BooleanSupplier isLeading) {
         if (isLeading.getAsBoolean()) { // a later change aborts the round
-            round.reply(leader, term);
+            round.reply(leader, round.term);
             listeners.forEach(Runnable::run);
         } else {
             fail(round);
@@ -72,10 +87,15 @@ public final class LeadershipRounds {
         return round.confirmed;
     }
 
-    /** Returns the round that needs the reply of this voter; null if there is none. */
+    /** Returns the oldest round that needs the reply of this voter; null if there is none. */
     @Nullable
     Round waitingFor(RaftPeerId voter) {
-        Round round = current.get();
+        Round reads = ifWaiting(current.get(), voter);
+        Round leases = ifWaiting(forLeases.get(), voter);
+        return leases == null || (reads != null && reads.begun - leases.begun < 0) ? reads : leases;
+    }
+
+    private static @Nullable Round ifWaiting(@Nullable Round round, RaftPeerId voter) {
         return round != null && !round.confirmed.isDone() && round.silent.contains(voter) ? round : null;
     }
 
@@ -88,9 +108,13 @@ public final class LeadershipRounds {
         listeners.remove(listener);
     }
 
-    /** Fails the current round if this peer is one of its voters. */
+    /** Fails the current rounds if this peer is one of their voters. */
     void abort(RaftPeerId peer) {
-        Round round = current.get();
+        abort(current.get(), peer);
+        abort(forLeases.get(), peer);
+    }
+
+    private static void abort(@Nullable Round round, RaftPeerId peer) {
         if (round != null && round.voters.contains(peer)) {
             fail(round);
         }

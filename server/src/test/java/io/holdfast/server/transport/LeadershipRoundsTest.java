@@ -84,6 +84,20 @@ class LeadershipRoundsTest {
     }
 
     @Test
+    void roundForLeases_runsBesideThatOfReads_andNeedsItsOwnReplies() {
+        CompletableFuture<Void> reads = begin(3);
+        LeadershipRounds.Round earlier = rounds.waitingFor(VOTERS.get(1));
+        CompletableFuture<Void> leases = rounds.beginForLeases(TERM, VOTERS.get(0), VOTERS.subList(0, 3), () -> true);
+
+        earlier.reply(VOTERS.get(1), TERM);
+        assertThat(reads).isCompleted();
+        assertThat(leases).isNotDone();
+
+        reply(1, TERM);
+        assertThat(leases).isCompleted();
+    }
+
+    @Test
     void roundOfADeposedLeader_fails() {
         assertThat(rounds.begin(TERM, VOTERS.get(0), VOTERS.subList(0, 1), () -> false))
                 .isCompletedExceptionally();
