@@ -46,6 +46,7 @@ final class StatusReport {
                 .setNode(config.self().name())
                 .setState(node.state())
                 .setServing(serving)
+                .setRelays(true)
                 .setConnections(gateway.connections())
                 .addAllMembers(node.members())
                 .setDiskUsedBytes(FileTrees.bytes(config.self().data()))

@@ -6,6 +6,7 @@ import io.holdfast.server.access.Quota;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** TCP connection at the client port. Safe for any thread. */
@@ -14,6 +15,7 @@ public final class ClientConnection {
     private final Runnable close;
     private final Quota ofUsers;
     private final Set<String> users = new HashSet<>();
+    private final AtomicLong received = new AtomicLong();
     private boolean closed;
     private volatile @Nullable X509Certificate certificate;
     private volatile @Nullable String refusal;
@@ -51,10 +53,19 @@ public final class ClientConnection {
     }
 
     /** Notes that a call begins. Returns why it is refused; null if it is not. */
-    @Nullable
-    String beginCall() {
+    public @Nullable String beginCall() {
         used = true;
         return refusal;
+    }
+
+    /** Counts bytes that have arrived. */
+    public void received(int bytes) {
+        received.addAndGet(bytes);
+    }
+
+    /** Returns the number of bytes that have arrived. */
+    public long receivedBytes() {
+        return received.get();
     }
 
     /** Returns whether the client has begun a call. */

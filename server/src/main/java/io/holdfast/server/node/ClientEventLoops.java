@@ -5,7 +5,10 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -25,11 +28,13 @@ import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Event loops of the client port. They close TCP connections above a limit as soon as these are accepted: each
  * connection uses a file descriptor, even without a stream, and a node without file descriptors cannot open the files
- * of its log and its store. They register the other connections with {@link ClientConnections}.
+ * of its log and its store. They register the other connections with {@link ClientConnections}, and close those
+ * that begin no call.
  */
 final class ClientEventLoops implements AutoCloseable {
     /** Name of the limit. Only metrics show it: a TCP connection is closed before the client can receive a refusal. */
@@ -37,7 +42,11 @@ final class ClientEventLoops implements AutoCloseable {
     /** Delay before a connection is closed. A client that reads again until then receives the status of its stream. */
     private static final long CLOSE_MILLIS = 1_000;
 
+    /** Time for the handshakes of TLS and HTTP/2, and for the headers of the first call. */
+    private static final long HANDSHAKE_SECONDS = 10;
+
     private final int limit;
+    private final Relays relays;
     private final LimitMetrics metrics;
     private final ClientConnections connections;
     private final Optional<PortTls> tls;
@@ -51,15 +60,27 @@ final class ClientEventLoops implements AutoCloseable {
      * @param limit maximum number of open connections
      */
     ClientEventLoops(
-            String node, int limit, LimitMetrics metrics, ClientConnections connections, Optional<PortTls> tls) {
+            String node,
+            int limit,
+            LimitMetrics metrics,
+            ClientConnections connections,
+            Relays relays,
+            Optional<PortTls> tls) {
+        this.relays = relays;
         this.tls = tls;
         this.limit = limit;
         this.metrics = metrics;
         this.connections = connections;
         this.accepting =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("accepting-" + node, true), handlers());
-        this.serving = new MultiThreadIoEventLoopGroup(new DefaultThreadFactory("clients-" + node, true), handlers());
-        metrics.watch(LIMIT, limit, open, AtomicInteger::get);
+        this.serving = new MultiThreadIoEventLoopGroup(new DefaultThreadFactory("clients-" + node, true), handlers()) {
+            /** gRPC calls this method for a connection that has its event loop already. */
+            @Override
+            public ChannelFuture register(Channel connection) {
+                return connection.newSucceededFuture();
+            }
+        };
+        metrics.watch(LIMIT, limit, this, ClientEventLoops::sockets);
     }
 
     private IoHandlerFactory handlers() {
@@ -69,46 +90,78 @@ final class ClientEventLoops implements AutoCloseable {
     /** Sets these event loops in the builder of a server. */
     NettyServerBuilder use(NettyServerBuilder builder) {
         return builder.channelFactory(this::listeningChannel)
+                // Set earlier, also for relays. gRPC would log a stack trace if its first write had closed the socket.
+                .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving);
     }
 
     private ServerChannel listeningChannel() {
         ServerChannel channel = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
-        // Must get each connection before gRPC: Netty skips a handler that was added after gRPC's for its first write.
+        // Gets each connection in place of gRPC, which would send its first frame before the client's first bytes.
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 Channel connection = (Channel) accepted;
-                if (admit(connection)) {
-                    context.fireChannelRead(connection);
-                } else {
+                ClientConnection known = admit(connection);
+                if (known == null) {
                     connection.unsafe().closeForcibly();
+                } else {
+                    begin(connection, known, context.pipeline().lastContext());
                 }
             }
         });
         return channel;
     }
 
-    /** Prepares an accepted connection. Returns false if it is above a limit. */
-    private boolean admit(Channel connection) {
-        if (open.get() >= limit) { // only the accepting thread adds connections
+    /** Registers an accepted connection. Returns null if it is above a limit. */
+    private @Nullable ClientConnection admit(Channel connection) {
+        if (sockets() >= limit) {
             metrics.refused(LIMIT);
-            return false;
+            return null;
         }
         SocketAddress peer = connection.remoteAddress(); // null if the client has already reset the connection
         ClientConnection known = peer == null ? null : connections.accepted(peer, () -> closeSoon(connection));
         if (peer == null || known == null) {
-            return false;
+            return null;
         }
         open.incrementAndGet();
         ChannelFuture unused = connection.closeFuture().addListener(closed -> {
             open.decrementAndGet();
             connections.closed(peer, known);
         });
-        tls.ifPresent(secure -> secure.accept(connection, "h2", known::verified));
-        connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
-        return true;
+        return known;
+    }
+
+    private int sockets() {
+        return open.get() + relays.size();
+    }
+
+    /** @param grpc the handler of the listening channel that passes a connection to gRPC */
+    private void begin(Channel connection, ClientConnection known, ChannelHandlerContext grpc) {
+        ChannelInboundHandler acceptor = (ChannelInboundHandler) grpc.handler();
+        EventLoop loop = serving.next();
+        connection.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+        connection.pipeline().addLast(new FirstBytes(relays, known, () -> {
+            // These must come before gRPC: Netty skips a handler that was added after gRPC's for its first write.
+            tls.ifPresent(secure -> secure.accept(connection, "h2", known::verified));
+            connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
+            try {
+                acceptor.channelRead(grpc, connection);
+            } catch (Exception e) {
+                close(connection);
+            }
+        }));
+        ChannelFuture unused = loop.register(connection);
+        Future<?> deadline = loop.schedule(() -> closeIfUnused(connection, known), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+        unused = connection.closeFuture().addListener(closed -> deadline.cancel(false));
+    }
+
+    private void closeIfUnused(Channel connection, ClientConnection known) {
+        if (!known.isUsed()) {
+            metrics.refused("handshake-seconds");
+            close(connection);
+        }
     }
 
     private static void closeSoon(Channel connection) {
@@ -125,6 +178,7 @@ final class ClientEventLoops implements AutoCloseable {
     /** Stops the threads without a grace period. */
     @Override
     public void close() {
+        relays.close();
         Future<?> unused = accepting.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         unused = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }

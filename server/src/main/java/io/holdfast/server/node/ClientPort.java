@@ -11,6 +11,7 @@ import io.holdfast.server.admin.NodeSecurity;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.ClientConnections;
+import io.holdfast.server.gateway.ClusterDirectory;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.io.IOException;
 import java.util.List;
@@ -47,18 +48,20 @@ final class ClientPort implements AutoCloseable {
     private final ClientEventLoops eventLoops;
     private @Nullable Server server;
 
-    ClientPort(NodeConfig config, NodeSecurity security, LimitMetrics metrics) {
+    ClientPort(NodeConfig config, NodeSecurity security, ClusterDirectory directory, LimitMetrics metrics) {
         this.address = config.self().client();
         this.guard = security.guard();
         this.connections = new ClientConnections(
                 config.security().quotas(),
                 metrics,
                 () -> security.policy().get().isEnabled());
+        int sockets = FileDescriptors.connections(config.limits().counts().connections());
         this.eventLoops = new ClientEventLoops(
                 config.self().name(),
-                FileDescriptors.connections(config.limits().counts().connections()),
+                sockets,
                 metrics,
                 connections,
+                new Relays(config, directory::members, sockets, metrics),
                 security.tls().client());
     }
 

@@ -7,19 +7,14 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.holdfast.server.gateway.ClientConnection;
 import io.holdfast.server.metrics.LimitMetrics;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a connection at the client port that begins no call, or that sends much without valid credentials. It is the
+ * Closes a connection at the client port that sends much without valid credentials. It is the
  * first handler of the connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
 final class ConnectionWatch extends ChannelInboundHandlerAdapter {
-    /** Time for the handshakes of TLS and HTTP/2, and for the headers of the first call. */
-    private static final long HANDSHAKE_SECONDS = 10;
-
     /** Bytes that a connection may send without valid credentials. gRPC would buffer 8 MiB for each of its calls. */
     private static final long UNTRUSTED_BYTES = 256 << 10;
 
@@ -29,8 +24,6 @@ final class ConnectionWatch extends ChannelInboundHandlerAdapter {
     private final long begun = System.nanoTime();
     private final ClientConnection connection;
     private final LimitMetrics metrics;
-    private @Nullable Future<?> deadline;
-    private long bytes;
 
     ConnectionWatch(ClientConnection connection, LimitMetrics metrics) {
         this.connection = connection;
@@ -38,30 +31,9 @@ final class ConnectionWatch extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelActive(ChannelHandlerContext context) {
-        deadline = context.executor().schedule(() -> closeIfUnused(context), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
-        context.fireChannelActive();
-    }
-
-    private void closeIfUnused(ChannelHandlerContext context) {
-        if (!connection.isUsed()) {
-            metrics.refused("handshake-seconds");
-            context.close();
-        }
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        if (deadline != null) {
-            deadline.cancel(false);
-        }
-        context.fireChannelInactive();
-    }
-
-    @Override
     public void channelRead(ChannelHandlerContext context, Object data) {
         if (!connection.isTrusted()
-                && bytes
+                && connection.receivedBytes()
                         > UNTRUSTED_BYTES
                                 + UNTRUSTED_BYTES_PER_SECOND
                                         * TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun)) {
@@ -70,7 +42,7 @@ final class ConnectionWatch extends ChannelInboundHandlerAdapter {
             context.close();
             return;
         }
-        bytes += ((ByteBuf) data).readableBytes();
+        connection.received(((ByteBuf) data).readableBytes());
         context.fireChannelRead(data);
     }
 }

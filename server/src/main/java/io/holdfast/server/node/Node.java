@@ -100,7 +100,7 @@ public final class Node implements AutoCloseable {
         this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
         this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
         this.view = new NodeView(config, folder, disk, security.policy(), () -> raft);
-        this.clients = new ClientPort(config, security, gatewayMetrics.limits());
+        this.clients = new ClientPort(config, security, view, gatewayMetrics.limits());
         GatewaySecurity checks =
                 new GatewaySecurity(security.authenticator(), security.audit(), applied::nameForRights);
         this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowNode, checks);

@@ -200,7 +200,10 @@ public final class NodeView implements NodeInfo {
 
     @Override
     public NotLeader hint() {
-        NotLeader.Builder hint = NotLeader.newBuilder().addAllMembers(members()).setCluster(cluster());
+        NotLeader.Builder hint = NotLeader.newBuilder()
+                .addAllMembers(members())
+                .setCluster(cluster())
+                .setRelays(true);
         RaftNode now = raft.get();
         RaftPeer leader = now == null ? null : now.leader();
         if (leader != null && !PeerIds.node(leader.getId()).equals(config.self().name())) {
