@@ -51,6 +51,10 @@ final class FlowControl {
         open.add(stream);
     }
 
+    boolean isPaused(SessionStream stream) {
+        return paused.contains(stream);
+    }
+
     void gone(SessionStream stream) {
         open.remove(stream);
         paused.remove(stream);

@@ -46,6 +46,7 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
     private final OperatorRequests operators;
     private final OpenCursors cursors;
     private final KeepAliveReceiver keepAlives;
+    private final Confirmations confirmations = new Confirmations(System::nanoTime);
     private final StreamRegistry streams;
     private final ExecutorService control;
     final StreamContext context;
@@ -75,10 +76,11 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
                 metrics);
         this.operators = new OperatorRequests(batcher, leadership);
         this.cursors = new OpenCursors(node);
-        this.keepAlives = new KeepAliveReceiver(batcher, unopened, leadership, this::hasStream);
+        Notices notices = new Notices(directory, confirmations);
+        this.keepAlives = new KeepAliveReceiver(batcher, unopened, leadership, confirmations, notices, this::streamOf);
         FlowControl flow = new FlowControl(config.limits(), batcher);
         OpenStreams open = new OpenStreams(counts.connections(), unopened, metrics.limits());
-        this.streams = new StreamRegistry(open, flow, cursors, keepAlives, leadership);
+        this.streams = new StreamRegistry(open, flow, cursors, keepAlives, notices, leadership);
         Permissions permissions = new Permissions(leadership, security);
         StreamLogins logins = new StreamLogins(security.authenticator(), permissions);
         SessionHandshake handshake =
@@ -120,6 +122,7 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
      */
     private void endStreams() {
         batcher.clear();
+        confirmations.clear();
         context.permissions().abandonRemovals();
         context.handshake().clear();
         List<SessionStream> ended = streams.all();
@@ -143,8 +146,19 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         return context.handshake().answerWaiting();
     }
 
-    private boolean hasStream(SessionId session) {
-        return streams.of(session) != null;
+    private @Nullable SessionStream streamOf(SessionId session) {
+        return streams.of(session);
+    }
+
+    /**
+     * Confirms the keep-alives whose batch is late, and sends notices to clients whose Hello waits. One thread calls
+     * this method at each tick of the leader.
+     *
+     * @param now by {@link System#nanoTime}
+     */
+    public void serveWaitingClients(LeaderTerm term, long now) {
+        confirmations.tick(term);
+        streams.notices().tick(now);
     }
 
     /** Returns the number of open session streams. */

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Receives keep-alives, over the stream of the session or over a separate stream. It answers each one after a
- * majority has confirmed a later batch.
+ * majority has confirmed a later batch or round.
  *
  * <p>The open streams of a node are bounded: one for each session, and {@link UnopenedStreams} limits the streams
  * without a message.
@@ -29,7 +29,9 @@ final class KeepAliveReceiver {
     private final Batcher batcher;
     private final UnopenedStreams unopened;
     private final Leadership leadership;
-    private final Predicate<SessionId> hasStream;
+    private final Confirmations confirmations;
+    private final Notices notices;
+    private final Function<SessionId, @Nullable SessionStream> streamOf;
     private final Set<KeepAliveCall> open = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<SessionId, KeepAliveCall> streams = new ConcurrentHashMap<>();
 
@@ -44,11 +46,18 @@ final class KeepAliveReceiver {
 
     /**
      * @param unopened holds the streams without a message
-     * @param hasStream tests whether a session has a stream on this node
+     * @param streamOf returns the stream of a session on this node; null if it has none
      */
     KeepAliveReceiver(
-            Batcher batcher, UnopenedStreams unopened, Leadership leadership, Predicate<SessionId> hasStream) {
-        this.hasStream = hasStream;
+            Batcher batcher,
+            UnopenedStreams unopened,
+            Leadership leadership,
+            Confirmations confirmations,
+            Notices notices,
+            Function<SessionId, @Nullable SessionStream> streamOf) {
+        this.streamOf = streamOf;
+        this.confirmations = confirmations;
+        this.notices = notices;
         this.batcher = batcher;
         this.unopened = unopened;
         this.leadership = leadership;
@@ -81,7 +90,7 @@ final class KeepAliveReceiver {
             return null;
         }
         // After a failover, the secret alone must not preserve the session of a user whose credentials were revoked.
-        if (now.kernel().policy().isEnabled() && !hasStream.test(session)) {
+        if (now.kernel().policy().isEnabled() && streamOf.apply(session) == null) {
             stream.end(Status.UNAVAILABLE.withDescription("The session has no connection."));
             return null;
         }
@@ -117,15 +126,22 @@ final class KeepAliveReceiver {
     void arrived(LeaderTerm now, SessionId session, Source source, long nonce) {
         if (now.leases().renew(session, System.nanoTime())
                 && source.unanswered().tryAcquire()) {
-            batcher.addLazily(new GatewayRequest.CommitCallback(() -> committed(now, session, source, nonce)));
+            Runnable confirm = confirmations.add(now, () -> confirmed(now, session, source, nonce));
+            batcher.addLazily(new GatewayRequest.CommitCallback(() -> {
+                source.unanswered().release(); // not after a round: the permits bound the callbacks of the batcher
+                confirm.run();
+            }));
+        }
+        SessionStream stream = streamOf.apply(session);
+        if (stream != null) {
+            notices.keepAlive(stream, source.equals(stream));
         }
     }
 
     /**
      * Answers a keep-alive, unless the session has lost its connection or the leader has proposed the session's end.
      */
-    private static void committed(LeaderTerm now, SessionId session, Source source, long nonce) {
-        source.unanswered().release();
+    private static void confirmed(LeaderTerm now, SessionId session, Source source, long nonce) {
         if (now.leases().isConnected(session)) {
             source.answer(nonce);
         }

@@ -121,6 +121,9 @@ final class SessionHandshake {
                             + hello.getVersion() + ". Use a client of a matching release.",
                     false);
         } else {
+            if (hello.getAcceptsNotices()) {
+                streams.notices().add(stream, System.nanoTime());
+            }
             logins.authenticate(stream, term.kernel().policy(), () -> authenticated(term, stream, hello));
         }
     }
@@ -313,7 +316,7 @@ final class SessionHandshake {
         term.leases().setOwner(session, row);
         SessionStream before = streams.attach(session, stream);
         stream.identity.attached(new Caller(row.getUser(), session.value()));
-        stream.welcome(session, quotas.attached(session, stream), welcome(session, row));
+        stream.welcome(session, quotas.attached(session, stream), welcome(stream, session, row));
         logins.endInvalid(List.of(stream), term.kernel().policy()); // the rules may have changed since Hello
         if (before != null && before != stream) {
             before.refuse("The session has a newer connection.", true);
@@ -323,7 +326,7 @@ final class SessionHandshake {
         }
     }
 
-    private Welcome welcome(SessionId session, SessionRow row) {
+    private Welcome welcome(SessionStream stream, SessionId session, SessionRow row) {
         return Welcome.newBuilder()
                 .setSession(SessionKey.newBuilder().setSession(session.value()).setSecret(row.getSecret()))
                 .setTtlMillis(row.getTtl() / 1_000_000)
@@ -337,6 +340,8 @@ final class SessionHandshake {
                 .setLastSequence(row.getLastSequence())
                 .setClusterVersion(leadership.version())
                 .setCluster(directory.cluster())
+                .setRelays(true)
+                .setSendsNotices(streams.notices().contains(stream))
                 .build();
     }
 }

@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
@@ -225,6 +226,11 @@ final class SessionStream
         out.request(1);
     }
 
+    /** Returns whether the node reads no further frame of the client now. */
+    boolean isPaused() {
+        return context.flow().isPaused(this);
+    }
+
     @Override
     public void onError(Throwable failure) {
         clientEnded(false);
@@ -243,6 +249,10 @@ final class SessionStream
         session = attached;
         runContained(
                 () -> queue.send(ServerFrame.newBuilder().setWelcome(welcome).build()));
+    }
+
+    void notice(Notice notice) {
+        runContained(() -> queue.send(ServerFrame.newBuilder().setNotice(notice).build()));
     }
 
     /** Adds an outcome to the next frame of results. Returns whether it is the first one of that frame. */

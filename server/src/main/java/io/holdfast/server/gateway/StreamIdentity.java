@@ -48,6 +48,11 @@ final class StreamIdentity {
         return !policy.isEnabled() || (login.user() == user && user != 0);
     }
 
+    /** Returns the number of bytes that have arrived over the TCP connection. */
+    long receivedBytes() {
+        return origin == null ? 0 : origin.connection().receivedBytes();
+    }
+
     /** Closes the TCP connection, with all its streams, some moments later. */
     void closeConnection() {
         if (origin != null) {

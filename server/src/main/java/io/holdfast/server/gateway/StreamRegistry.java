@@ -17,6 +17,7 @@ final class StreamRegistry {
     private final OpenCursors cursors;
     private final KeepAliveReceiver keepAlives;
     private final Leadership leadership;
+    private final Notices notices;
     private final ConcurrentHashMap<SessionId, SessionStream> attached = new ConcurrentHashMap<>();
 
     StreamRegistry(
@@ -24,7 +25,9 @@ final class StreamRegistry {
             FlowControl flow,
             OpenCursors cursors,
             KeepAliveReceiver keepAlives,
+            Notices notices,
             Leadership leadership) {
+        this.notices = notices;
         this.open = open;
         this.flow = flow;
         this.cursors = cursors;
@@ -41,6 +44,11 @@ final class StreamRegistry {
     /** Notes that the stream has received Hello. */
     void greeted(SessionStream stream) {
         open.greeted(stream);
+    }
+
+    /** Returns the notices of the streams. */
+    Notices notices() {
+        return notices;
     }
 
     /** Returns the stream of the session; null if it has none. */
@@ -69,6 +77,7 @@ final class StreamRegistry {
     void remove(SessionStream stream) {
         open.remove(stream);
         flow.gone(stream);
+        notices.remove(stream);
         stream.releaseClaim();
         cursors.closeAll(stream);
         SessionId session = stream.session();

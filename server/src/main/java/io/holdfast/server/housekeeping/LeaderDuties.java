@@ -51,6 +51,7 @@ final class LeaderDuties {
         }
         expire(serving, now);
         pulse(serving, now);
+        gateway.serveWaitingClients(serving, now);
         return gateway.resumeReading() || isBusy(serving, now);
     }
 

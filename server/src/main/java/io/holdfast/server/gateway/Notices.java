@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway;
+
+import io.holdfast.protocol.v1.Notice;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends notices to the clients that accept them: the members, the time to confirm a keep-alive, and the proof that
+ * their stream works. {@code session.proto} has the rules. Safe for any thread.
+ */
+final class Notices {
+    /** Time between two notices to a client whose Hello waits. The client waits 500 ms after each. */
+    static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** Bytes between two keep-alives from which a connection receives requests. Pings of HTTP/2 are fewer. */
+    private static final long PROGRESS_BYTES = 256;
+
+    private final ClusterDirectory directory;
+    private final Confirmations confirmations;
+    private final Map<SessionStream, Listener> listeners = new ConcurrentHashMap<>();
+    private final Set<Listener> waiting = ConcurrentHashMap.newKeySet();
+    private volatile Notice current = Notice.getDefaultInstance();
+
+    /** Stream that accepts notices. Only the ticks use {@code sentAt}. The object guards its other fields. */
+    private static final class Listener {
+        final SessionStream stream;
+        Notice sent = Notice.getDefaultInstance();
+        long sentAt;
+        long receivedBytes;
+
+        Listener(SessionStream stream, long now) {
+            this.stream = stream;
+            this.sentAt = now;
+        }
+    }
+
+    Notices(ClusterDirectory directory, Confirmations confirmations) {
+        this.directory = directory;
+        this.confirmations = confirmations;
+    }
+
+    /** Adds a stream whose Hello accepts notices, and waits for the log. */
+    void add(SessionStream stream, long now) {
+        Listener listener = new Listener(stream, now);
+        listeners.put(stream, listener);
+        waiting.add(listener);
+        if (stream.isClosed()) {
+            remove(stream);
+        }
+    }
+
+    boolean contains(SessionStream stream) {
+        return listeners.containsKey(stream);
+    }
+
+    /** Removes a stream that has ended. */
+    void remove(SessionStream stream) {
+        Listener listener = listeners.remove(stream);
+        if (listener != null) {
+            waiting.remove(listener);
+        }
+    }
+
+    /** Reads the current facts, and sends them to the clients that wait for Welcome. */
+    void tick(long now) {
+        Notice facts = Notice.newBuilder()
+                .addAllMembers(directory.members())
+                .setConfirmMillis(confirmations.recentMillis())
+                .build();
+        current = facts;
+        waiting.removeIf(listener -> listener.stream.session() != null);
+        for (Listener listener : waiting) {
+            if (now - listener.sentAt >= WAITING_NANOS && listener.stream.unsentBytes() == 0) {
+                listener.sentAt = now;
+                listener.stream.notice(facts);
+            }
+        }
+    }
+
+    /**
+     * Sends a notice after a keep-alive of the stream's session, if one is due.
+     *
+     * @param isOnStream whether the keep-alive has arrived over this stream, so that its answer is the proof
+     */
+    void keepAlive(SessionStream stream, boolean isOnStream) {
+        Listener listener = listeners.get(stream);
+        if (listener == null) {
+            return;
+        }
+        synchronized (listener) { // so that older facts cannot overtake newer ones
+            Notice facts = current;
+            long received = stream.identity.receivedBytes();
+            boolean isBusy = received - listener.receivedBytes >= PROGRESS_BYTES || stream.isPaused();
+            boolean hasChanged = !facts.equals(listener.sent);
+            listener.receivedBytes = received;
+            listener.sent = facts;
+            if (hasChanged || (isBusy && !isOnStream && stream.unsentBytes() == 0)) {
+                stream.notice(facts);
+            }
+        }
+    }
+}

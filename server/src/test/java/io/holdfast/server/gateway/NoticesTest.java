@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway;
+
+import static io.holdfast.server.fixture.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.KeepAlive;
+import io.holdfast.protocol.v1.Member;
+import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.server.fixture.Configs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class NoticesTest {
+    private final List<Member> members = new CopyOnWriteArrayList<>(List.of(member("n1")));
+    private final LeadingGateway leader =
+            new LeadingGateway(Configs.of("notices", Path.of("unused"), 1), new Directory());
+    private final FakeClient client = new FakeClient();
+    private long now = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+
+    private final class Directory implements ClusterDirectory {
+        @Override
+        public String cluster() {
+            return "";
+        }
+
+        @Override
+        public List<Member> members() {
+            return List.copyOf(members);
+        }
+
+        @Override
+        public boolean isElecting() {
+            return false;
+        }
+
+        @Override
+        public NotLeader hint() {
+            return NotLeader.getDefaultInstance();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    private static Member member(String node) {
+        return Member.newBuilder().setNode(node).setAddress(node + ":1").build();
+    }
+
+    private SessionStream hello(boolean accepts) {
+        SessionStream stream = (SessionStream) leader.gateway.connect(client);
+        stream.onNext(ClientFrame.newBuilder()
+                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).setAcceptsNotices(accepts))
+                .build());
+        return stream;
+    }
+
+    private void awaitWelcome() {
+        eventually(
+                "it is welcomed",
+                Duration.ofSeconds(30),
+                () -> client.frames.stream().anyMatch(ServerFrame::hasWelcome));
+    }
+
+    private void tick(long nanos) {
+        now += nanos;
+        leader.gateway.serveWaitingClients(leader.gateway.leaderTerm(), now);
+    }
+
+    private void tickAndKeepAlive(SessionStream stream) {
+        tick(Notices.WAITING_NANOS);
+        stream.onNext(ClientFrame.newBuilder()
+                .setKeepAlive(KeepAlive.newBuilder().setNonce(1))
+                .build());
+    }
+
+    private List<List<Member>> notices() {
+        return client.frames.stream()
+                .filter(ServerFrame::hasNotice)
+                .map(frame -> frame.getNotice().getMembersList())
+                .toList();
+    }
+
+    @Test
+    void helloThatWaitsForTheLog_getsANoticeEvery200Millis() {
+        synchronized (leader) { // no entry is applied meanwhile
+            hello(true);
+            for (int i = 0; i < 6; i++) {
+                tick(Notices.WAITING_NANOS / 2);
+            }
+            assertThat(notices()).hasSize(3);
+        }
+        awaitWelcome();
+        tick(Notices.WAITING_NANOS);
+        assertThat(notices()).hasSize(3);
+    }
+
+    @Test
+    void eachChangeOfMembers_isSentOnce() {
+        SessionStream stream = hello(true);
+        awaitWelcome();
+        tickAndKeepAlive(stream);
+        tickAndKeepAlive(stream);
+        members.add(member("n2"));
+        tickAndKeepAlive(stream);
+
+        assertThat(notices()).containsExactly(List.of(member("n1")), List.of(member("n1"), member("n2")));
+    }
+
+    @Test
+    void clientOfAnEarlierRelease_getsNone() {
+        SessionStream stream = hello(false);
+        awaitWelcome();
+        tickAndKeepAlive(stream);
+
+        assertThat(notices()).isEmpty();
+        assertThat(client.frames.get(0).getWelcome().getSendsNotices()).isFalse();
+    }
+}
