@@ -15,6 +15,7 @@ import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Parked;
 import io.holdfast.protocol.v1.Query;
@@ -123,6 +124,14 @@ public final class FakeCluster implements AutoCloseable {
     /** Omits a node from the lists of members, as if it had joined later. */
     void hide(int node) {
         locked(() -> hidden = node);
+    }
+
+    /** Sends the members, without the hidden one, to all sessions. */
+    void sendNotices() {
+        locked(() -> sessions.values()
+                .forEach(session -> session.tell(ServerFrame.newBuilder()
+                        .setNotice(Notice.newBuilder().addAllMembers(members()))
+                        .build())));
     }
 
     public void kill(int node) {

@@ -175,6 +175,24 @@ class SessionTest {
     }
 
     @Test
+    void memberThatJoinedLater_isFound_whenAllOthersAreGone() {
+        try (FakeCluster cluster = new FakeCluster(2)) {
+            cluster.hide(1);
+            try (HoldfastClient client =
+                    cluster.client().addresses(cluster.address(0)).connect()) {
+                long session = client.sessionId();
+                cluster.hide(-1);
+                cluster.sendNotices();
+                counter(client); // its answer follows the notice
+                cluster.lead(1);
+                cluster.kill(0);
+                assertThat(counter(client).addAndGet(1L)).isEqualTo(1);
+                assertThat(client.sessionId()).isEqualTo(session);
+            }
+        }
+    }
+
+    @Test
     void frozenLeader_isLeftBehind() throws Exception {
         try (FakeCluster cluster = new FakeCluster(3);
                 HoldfastClient client = cluster.client().connect()) {

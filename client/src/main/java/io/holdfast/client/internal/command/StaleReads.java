@@ -6,10 +6,12 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.session.ClusterRoutes;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.client.internal.transport.Route;
 import io.holdfast.client.object.StaleAnswer;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.RefusalCode;
@@ -17,6 +19,8 @@ import io.holdfast.protocol.v1.StaleReadAnswer;
 import io.holdfast.protocol.v1.StaleReadRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +42,15 @@ public final class StaleReads implements AutoCloseable {
     private static final long MOST_MILLIS = 2_000;
     private static final long MOST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** Duration of a failure after which its route comes last, and the time for which it does. */
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final Channels channels;
     private final SessionKeeper keeper;
-    private final Map<String, Node> open = new ConcurrentHashMap<>();
+    private final Map<Route, Node> open = new ConcurrentHashMap<>();
+    private final Map<Route, Long> timedOutAt = new ConcurrentHashMap<>();
     private final AtomicInteger turn = new AtomicInteger();
     private volatile boolean closed;
 
@@ -82,11 +92,9 @@ public final class StaleReads implements AutoCloseable {
     private StaleReadAnswer read(StaleReadRequest request) {
         long begun = System.nanoTime();
         while (true) {
-            List<String> nodes = keeper.addresses();
             Failures failures = new Failures();
-            int first = turn.getAndIncrement();
-            for (int i = 0; i < nodes.size(); i++) {
-                StaleReadAnswer read = readAt(nodes.get(Math.floorMod(first + i, nodes.size())), request, failures);
+            for (Route route : routes()) {
+                StaleReadAnswer read = readAt(route, request, failures);
                 if (read != null) {
                     return read;
                 }
@@ -98,13 +106,28 @@ public final class StaleReads implements AutoCloseable {
         }
     }
 
+    /** Returns the routes in the order in which this read tries them. */
+    private List<Route> routes() {
+        ClusterRoutes known = keeper.routes();
+        List<Route> routes = new ArrayList<>(known.forReads());
+        Collections.rotate(routes, -Math.floorMod(turn.getAndIncrement(), routes.size()));
+        routes.addAll(known.reserveForReads());
+        if (!timedOutAt.isEmpty()) {
+            long now = System.nanoTime();
+            timedOutAt.values().removeIf(at -> now - at > LAST_NANOS);
+            Set<Route> last = Set.copyOf(timedOutAt.keySet());
+            routes.sort(Comparator.comparing(last::contains));
+        }
+        return routes;
+    }
+
     /** Returns the answer of a node. Returns null if it has no usable one, and records the reason. */
-    private @Nullable StaleReadAnswer readAt(String address, StaleReadRequest request, Failures failures) {
+    private @Nullable StaleReadAnswer readAt(Route route, StaleReadRequest request, Failures failures) {
         Node node;
         try {
-            node = node(address);
+            node = node(route);
         } catch (IllegalArgumentException e) {
-            failures.reasons.add(address + ": " + e.getMessage());
+            failures.reasons.add(route + ": " + e.getMessage());
             return null;
         }
         long begun = System.nanoTime();
@@ -115,14 +138,18 @@ public final class StaleReads implements AutoCloseable {
                 return read;
             }
             failures.clusters.add(read.getCluster());
-            failures.reasons.add(address + ": " + why);
+            failures.reasons.add(route + ": " + why);
         } catch (StatusRuntimeException e) {
-            failures.reasons.add(address + ": " + node.failure(channels, e.getStatus()) + " ("
+            failures.reasons.add(route + ": " + node.failure(channels, e.getStatus()) + " ("
                     + Timeouts.words(System.nanoTime() - begun) + ")");
             if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
                 failures.hasBusyNode = true;
             } else {
-                forget(address);
+                node.progress().passOver();
+                forget(route);
+            }
+            if (System.nanoTime() - begun > SLOW_NANOS) {
+                timedOutAt.put(route, System.nanoTime());
             }
         }
         return null;
@@ -174,23 +201,23 @@ public final class StaleReads implements AutoCloseable {
                 : "";
     }
 
-    private Node node(String address) {
-        Node node = open.computeIfAbsent(address, this::open);
+    private Node node(Route route) {
+        Node node = open.computeIfAbsent(route, this::open);
         if (closed) { // checked after the channel was added, so that either this method or close() shuts it down
-            forget(address);
+            forget(route);
             throw SessionKeeper.closedException();
         }
         return node;
     }
 
-    private Node open(String address) {
+    private Node open(Route route) {
         ConnectProgress progress = new ConnectProgress();
-        return new Node(channels.open(address, progress), progress);
+        return new Node(channels.open(route, progress), progress);
     }
 
     /** Closes a channel that has failed, because it would delay further attempts by its own backoff. */
-    private void forget(String address) {
-        Node failed = open.remove(address);
+    private void forget(Route route) {
+        Node failed = open.remove(route);
         if (failed != null) {
             failed.channel().shutdown();
         }

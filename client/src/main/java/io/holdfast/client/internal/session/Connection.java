@@ -6,12 +6,14 @@ import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.NodeStream;
 import io.holdfast.protocol.v1.Acknowledge;
+import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Close;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Request;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Requests;
 import io.holdfast.protocol.v1.Results;
 import io.holdfast.protocol.v1.ServerFrame;
@@ -39,6 +41,8 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
         void keepAliveAnswered(Connection connection, long nonce);
 
+        void notice(Connection connection, Notice notice);
+
         void notLeader(Connection connection, NotLeader notLeader);
 
         void sessionEnded(Connection connection, SessionEnded.Reason reason);
@@ -52,7 +56,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         void broken(Connection connection, Status status);
     }
 
-    private final String address;
+    private final Route route;
     private final Channels channels;
     private final ConnectProgress progress;
     private final Session session;
@@ -63,15 +67,15 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     private volatile long received;
 
     private Connection(
-            String address,
+            Route route,
             Channels channels,
             ConnectProgress progress,
             Session session,
             Events events,
             LongSupplier nanoTime) {
-        super(channels.open(address, progress));
+        super(channels.open(route, progress));
         this.channels = channels;
-        this.address = address;
+        this.route = route;
         this.progress = progress;
         this.session = session;
         this.events = events;
@@ -86,8 +90,9 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
      * @throws IllegalArgumentException if the address is invalid
      */
     static Connection open(
-            String address, Channels channels, Session session, Hello hello, Events events, LongSupplier nanoTime) {
-        Connection connection = new Connection(address, channels, new ConnectProgress(), session, events, nanoTime);
+            Route route, Channels channels, Session session, Hello hello, Events events, LongSupplier nanoTime) {
+        Connection connection =
+                new Connection(route, channels, new ConnectProgress(nanoTime), session, events, nanoTime);
         try {
             SessionsGrpc.newStub(connection.channel())
                     .withOnReadyThreshold(READY_BYTES)
@@ -100,8 +105,13 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         return connection;
     }
 
+    Route route() {
+        return route;
+    }
+
+    /** Returns the name of the route in messages. */
     String address() {
-        return address;
+        return route.toString();
     }
 
     /** Returns the progress of the connection. */
@@ -182,8 +192,12 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
     @Override
     protected void messageReceived(ServerFrame frame) {
-        lastMessageAt = nanoTime.getAsLong();
+        progress.begin(ConnectProgress.Step.OPEN);
+        if (!frame.hasNotice()) { // a leader that has lost its majority still sends notices
+            lastMessageAt = nanoTime.getAsLong();
+        }
         switch (frame.getFrameCase()) {
+            case NOTICE -> events.notice(this, frame.getNotice());
             case RESULTS -> events.results(this, frame.getResults());
             case KEEP_ALIVE ->
                 events.keepAliveAnswered(this, frame.getKeepAlive().getNonce());
@@ -205,6 +219,6 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
     @Override
     public String toString() {
-        return "connection to " + address;
+        return "connection to " + route;
     }
 }

@@ -3,9 +3,10 @@ package io.holdfast.client.internal.session;
 
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
+import io.holdfast.client.internal.transport.Route;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.Welcome;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,23 +14,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the keep-alives of a session to the leader. It uses a separate connection, because keep-alives would wait
- * behind the data on the connection of the session. Until that connection has answered, it also sends them over the
- * connection of the session.
+ * behind the data on the connection of the session. It also sends them over the connection of the session while the
+ * separate one does not answer, and to test that connection when it is idle.
  *
  * <p>This class belongs to the session thread and is not thread-safe.
  */
 final class KeepAliveSender {
     private static final Logger LOG = LoggerFactory.getLogger(KeepAliveSender.class);
 
-    private static final long MOST_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
-    private static final long MOST_SILENCE_NANOS = Duration.ofMillis(1_200).toNanos();
-
     private final SessionKeeper keeper;
     private final Channels channels;
     private final Connection.Events answers;
     private final Backoff backoff = new Backoff();
-    private long intervalNanos = MOST_INTERVAL_NANOS;
-    private long silenceNanos = MOST_SILENCE_NANOS;
+    private SessionTimers timers = SessionTimers.DEFAULT;
+    private boolean hasNotices;
+    /** True if the next stream names the leader, because the session's address has led to another node. */
+    private boolean triesRelay;
+
     private long lastSent;
     private @Nullable Connection leader;
     private @Nullable KeepAliveConnection stream;
@@ -46,27 +47,30 @@ final class KeepAliveSender {
         this.answers = answers;
     }
 
-    /** Returns the interval between keep-alives in nanoseconds. */
-    long intervalNanos() {
-        return intervalNanos;
+    SessionTimers timers() {
+        return timers;
     }
 
-    /** Returns the time without any message after which a node is considered unavailable, in nanoseconds. */
-    long silenceNanos() {
-        return silenceNanos;
+    void notice(Notice notice) {
+        timers = timers.with(notice);
     }
 
-    /** Returns the time without any message after which the answer to a keep-alive is overdue, in nanoseconds. */
-    long suspiciousNanos() {
-        return intervalNanos * 7 / 5;
+    /**
+     * Returns whether the connection of the session has failed without an error. Only a leader that sends notices lets
+     * the client tell that from a connection whose keep-alives wait behind data.
+     *
+     * @param resumedAt as for {@link #tick}
+     */
+    boolean isDropped(Connection connection, long now, long resumedAt) {
+        return hasNotices && Math.min(now - connection.progress().lastBytesAt(), now - resumedAt) > timers.dropped();
     }
 
     /** Begins to send keep-alives to the node that has accepted the session. Sends the first one immediately. */
     void begin(Connection welcomed, Welcome welcome) {
         end("Another connection was welcomed");
-        long grace = TimeUnit.MILLISECONDS.toNanos(Math.min(welcome.getGraceMillis(), welcome.getTtlMillis()));
-        intervalNanos = Math.max(1, Math.min(MOST_INTERVAL_NANOS, grace / 4));
-        silenceNanos = Math.max(1, Math.min(MOST_SILENCE_NANOS, grace * 3 / 5));
+        timers = SessionTimers.of(welcome);
+        hasNotices = welcome.getSendsNotices();
+        triesRelay = false;
         leader = welcomed;
         known = true;
         backoff.reset();
@@ -92,12 +96,12 @@ final class KeepAliveSender {
      */
     void tick(long now, long resumedAt) {
         KeepAliveConnection current = stream;
-        if (current != null && now - resumedAt > silenceNanos && current.isSilent(now, silenceNanos)) {
+        if (current != null && now - resumedAt > timers.silence() && current.isSilent(now, timers.silence())) {
             current.abandon("It does not answer");
             stream = null;
-            reopenLater();
+            reopenLater(current);
         }
-        if (now - lastSent >= intervalNanos * 3 / 4) {
+        if (now - lastSent >= timers.interval() * 3 / 4) {
             send();
         }
     }
@@ -114,7 +118,8 @@ final class KeepAliveSender {
         }
         long nonce = lease.sending(lastSent);
         KeepAliveConnection own = stream;
-        if (own == null || !own.isProven()) {
+        boolean isIdle = hasNotices && lastSent - to.progress().lastBytesAt() >= timers.interval();
+        if (own == null || !own.isProven() || own.isSilent(lastSent, timers.interval() / 2) || isIdle) {
             to.session().keepAlive(nonce);
         }
         if (own != null) {
@@ -128,10 +133,22 @@ final class KeepAliveSender {
         if (to == null || key == null || stream != null || !known || keeper.isClosing()) {
             return;
         }
-        stream = KeepAliveConnection.open(channels.open(to.address()), key, new Posted(to));
+        try {
+            Route route = triesRelay ? keeper.routes().toLeader() : to.route();
+            stream = KeepAliveConnection.open(channels.open(route), key, new Posted(to));
+        } catch (IllegalArgumentException e) { // the leader's address is not usable, for example with credentials
+            if (!triesRelay) {
+                throw e;
+            }
+            triesRelay = false;
+            open();
+        }
     }
 
-    private void reopenLater() {
+    private void reopenLater(KeepAliveConnection ended) {
+        if (!ended.isProven()) {
+            triesRelay = !triesRelay;
+        }
         Connection of = leader;
         keeper.later(
                 () -> {
@@ -156,7 +173,7 @@ final class KeepAliveSender {
             backoff.reset();
         }
         send(); // uses the connection of the session now
-        reopenLater();
+        reopenLater(broken);
     }
 
     private long now() {

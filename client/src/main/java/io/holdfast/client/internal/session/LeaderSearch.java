@@ -5,11 +5,12 @@ import io.grpc.Status;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.Welcome;
-import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class LeaderSearch {
 
     /**
      * Time limits for the answer to {@code Hello}. The leader must commit a log entry to open a session, but not to
-     * resume one.
+     * resume one. Each notice of the leader restarts the limit.
      */
     private static final long RESUME_MILLIS = 500;
 
@@ -78,9 +79,8 @@ final class LeaderSearch {
         return welcomed ? connection : null;
     }
 
-    /** Returns the addresses of all known nodes. */
-    List<String> addresses() {
-        return candidates.all();
+    ClusterRoutes routes() {
+        return candidates.routes();
     }
 
     /** Begins an attempt at the next address, unless there is already a connection or an attempt. */
@@ -89,20 +89,33 @@ final class LeaderSearch {
             return;
         }
         attemptAt = now();
-        String address = candidates.next(now());
+        Route route = candidates.next(now());
         Session session = keeper.session();
         welcomed = false;
         Connection attempt;
         try {
-            attempt = Connection.open(address, channels, session, hello(session), events, options.nanoTime());
+            attempt = Connection.open(route, channels, session, hello(session), events, options.nanoTime());
         } catch (IllegalArgumentException e) {
-            unusable(address, String.valueOf(e.getMessage()));
+            unusable(route, String.valueOf(e.getMessage()));
             return;
         }
-        attempts.begin(address, attempt.progress());
-        attemptTimeout = keeper.schedule(
-                () -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(patienceMillis(session.key() != null)));
+        attempts.begin(attempt.address(), attempt.progress());
+        awaitAnswer(attempt);
         connection = attempt;
+    }
+
+    private void awaitAnswer(Connection attempt) {
+        stopAttemptTimeout();
+        long millis = patienceMillis(attempt.session().key() != null);
+        attemptTimeout = keeper.schedule(() -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    /** Handles a notice of the leader. Before {@code Welcome}, it reports that {@code Hello} waits for the log. */
+    void notice(Connection from, Notice notice) {
+        candidates.learn(notice.getMembersList());
+        if (!welcomed) {
+            awaitAnswer(from);
+        }
     }
 
     private Hello hello(Session session) {
@@ -112,6 +125,7 @@ final class LeaderSearch {
                 .setHost(options.hostName())
                 .setTtlMillis(Timeouts.millis(options.ttl()))
                 .setAcknowledgesAtOnce(true)
+                .setAcceptsNotices(true)
                 .setCluster(keeper.cluster().id());
         SessionKey key = session.key();
         SessionKey lost = session.lost();
@@ -125,7 +139,7 @@ final class LeaderSearch {
 
     /** Checks whether another node has replaced the leader, and moves there if so. */
     void checkSuccessor() {
-        successor.begin(hello(keeper.session()));
+        successor.begin(hello(keeper.session()), routes(), now());
     }
 
     /** Ends that check, because the leader has answered. */
@@ -133,21 +147,34 @@ final class LeaderSearch {
         successor.end();
     }
 
-    /** Leaves the leader for its successor. */
-    void moveTo(String address) {
-        LOG.info("leader was replaced, moving to its successor address={}", address);
+    /**
+     * Leaves the leader for its successor.
+     *
+     * @param source the route to the node that has answered the check
+     * @param hint its answer; null if it leads itself
+     */
+    void moveTo(Route source, @Nullable NotLeader hint) {
+        LOG.info(
+                "leader was replaced, moving to its successor address={}",
+                hint == null ? source : hint.getLeaderAddress());
         leaveSuspect("It was replaced");
-        candidates.hint(address);
+        candidates.reached(source);
+        if (hint == null) {
+            candidates.hint(source);
+        } else {
+            candidates.reported(hint.getLeaderAddress(), source, hint.getRelays(), now());
+        }
         seekAfter(0);
     }
 
     /** Handles an invalid address that the cluster has reported. The configured addresses were checked before. */
-    private void unusable(String address, String why) {
+    private void unusable(Route route, String why) {
+        String address = route.toString();
         attempts.begin(address, new ConnectProgress());
         if (attempts.end(address, why)) {
             LOG.warn("invalid node address address={} reason={}", address, why);
         }
-        candidates.suspect(address, now());
+        candidates.suspect(route, now());
         seekLater();
     }
 
@@ -171,9 +198,7 @@ final class LeaderSearch {
             welcomed = true;
             stopAttemptTimeout();
             attempts.reset();
-            candidates.learn(welcome.getMembersList());
-            candidates.trust(leader.address());
-            successor.follow(welcome);
+            candidates.welcomed(leader.route(), welcome);
         }
     }
 
@@ -189,10 +214,10 @@ final class LeaderSearch {
         candidates.learn(notLeader.getMembersList());
         attempts.end(from.address(), "the node " + leaderText(notLeader), notLeader.getCluster());
         attempts.named(notLeader.getLeaderAddress());
-        if (!notLeader.getLeaderAddress().equals(from.address())) {
-            candidates.hint(notLeader.getLeaderAddress());
-        }
         leave("It does not lead");
+        if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
+            from.progress().passOver();
+        }
         seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());
     }
 
@@ -228,6 +253,9 @@ final class LeaderSearch {
      * @return whether the result differs from that of the previous attempt at this address
      */
     boolean refused(Connection from, String detail) {
+        if (!welcomed) {
+            from.progress().passOver();
+        }
         return attempts.end(from.address(), "the node refused the session: " + detail);
     }
 
@@ -260,10 +288,10 @@ final class LeaderSearch {
     /** Replaces the connection by a new one to the same node. */
     void againFromHere(String why) {
         Connection left = connection;
-        leave(why);
         if (left != null) {
-            candidates.hint(left.address());
+            candidates.hint(welcomed ? routes().toLeader() : left.route());
         }
+        leave(why);
         seekAfter(0);
     }
 
@@ -297,15 +325,29 @@ final class LeaderSearch {
     }
 
     private void leaveSuspect(String why) {
-        if (connection != null) {
-            candidates.suspect(connection.address(), now());
+        Connection left = connection;
+        if (left != null) {
+            left.progress().passOver();
+            candidates.suspect(left.route(), now());
+            if (!isOpen(left)) {
+                candidates.notReached(left.route(), now());
+            }
         }
         leave(why);
+    }
+
+    private static boolean isOpen(Connection connection) {
+        return connection.progress().step() == ConnectProgress.Step.OPEN;
     }
 
     /** Abandons the connection, if there is one. Requests wait for the next one. */
     void leave(String why) {
         Connection left = connection;
+        if (welcomed) {
+            candidates.disconnected(now());
+        } else if (left != null && isOpen(left)) {
+            candidates.reached(left.route());
+        }
         connection = null;
         welcomed = false;
         stopAttemptTimeout();

@@ -4,6 +4,7 @@ package io.holdfast.client.internal.session;
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Results;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.StreamRefused;
@@ -52,6 +53,11 @@ final class SessionEvents implements Connection.Events {
     @Override
     public void welcome(Connection from, Welcome welcome) {
         thread.post(() -> keeper.welcome(from, welcome));
+    }
+
+    @Override
+    public void notice(Connection from, Notice notice) {
+        postIfCurrent(from, () -> keeper.notice(from, notice));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.internal.concurrent.StackSpace;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.transport.Channels;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
@@ -43,7 +44,7 @@ public final class SessionKeeper implements AutoCloseable {
     private final HomeCluster cluster = new HomeCluster();
     private volatile Session session;
     private volatile boolean closing;
-    private volatile List<String> addresses;
+    private volatile ClusterRoutes routes;
 
     // The following fields are used only by the session thread.
     private final LeaderSearch search;
@@ -54,11 +55,11 @@ public final class SessionKeeper implements AutoCloseable {
         this.options = options;
         this.notifier = notifier;
         this.thread = new SessionThread("holdfast-session-" + options.clientName(), this::failConnect);
-        this.addresses = options.addresses();
         this.session = new Session(options.nanoTime(), options.maxQueued(), options.observers());
         Connection.Events events = new SessionEvents(this, thread, channels);
         this.attempts = new ConnectAttempts(options.addresses(), options.nanoTime());
         this.search = new LeaderSearch(this, options, channels, events, attempts);
+        this.routes = search.routes();
         this.keepAlives = new KeepAliveSender(this, channels, events);
         this.monitor = new SessionMonitor(this, search, keepAlives, attempts, notifier);
     }
@@ -108,7 +109,12 @@ public final class SessionKeeper implements AutoCloseable {
 
     /** Returns the addresses of all known nodes. */
     public List<String> addresses() {
-        return addresses;
+        return routes.addresses();
+    }
+
+    /** Returns the routes to all known nodes. */
+    public ClusterRoutes routes() {
+        return routes;
     }
 
     /** Returns the cluster that this client belongs to. */
@@ -199,7 +205,7 @@ public final class SessionKeeper implements AutoCloseable {
         }
         cluster.welcomed(welcome.getCluster());
         search.welcome(welcome);
-        addresses = search.addresses();
+        routes = search.routes();
         opened.welcomed(welcome, from.helloAt());
         monitor.resumed();
         LOG.debug("session connected session={} address={} node={}", opened.id(), from.address(), welcome.getNode());
@@ -208,6 +214,14 @@ public final class SessionKeeper implements AutoCloseable {
         opened.attach(from);
         notifier.report(opened.state());
         firstOpened.complete(null);
+    }
+
+    void notice(Connection from, Notice notice) {
+        search.notice(from, notice);
+        if (search.welcomed() != null) {
+            routes = search.routes();
+            keepAlives.notice(notice);
+        }
     }
 
     void sessionEnded(SessionEnded.Reason reason) {

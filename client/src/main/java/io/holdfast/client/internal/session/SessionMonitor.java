@@ -74,10 +74,10 @@ final class SessionMonitor {
 
     /** Returns half an interval of the keep-alives, or less if the leader is silent. */
     private long nanosUntilCheck() {
-        long interval = keepAlives.intervalNanos();
+        long interval = keepAlives.timers().interval();
         Connection connection = search.welcomed();
         long untilSuspicious =
-                connection == null ? interval : keepAlives.suspiciousNanos() - silenceNanos(connection, now());
+                connection == null ? interval : keepAlives.timers().suspicious() - silenceNanos(connection, now());
         return Math.max(1, untilSuspicious > 0 ? Math.min(interval / 2, untilSuspicious) : interval / 5);
     }
 
@@ -88,7 +88,7 @@ final class SessionMonitor {
     /** Checks the session now. */
     void check() {
         long now = now();
-        if (now - lastCheck > 2 * keepAlives.intervalNanos()) {
+        if (now - lastCheck > 2 * keepAlives.timers().interval()) {
             // This process was suspended. Messages that the node has sent meanwhile are still in the socket's buffer.
             resumedAt = now;
         }
@@ -119,12 +119,16 @@ final class SessionMonitor {
         if (fault != null) {
             LOG.warn("sending failed, reconnecting session={}", session.id(), fault);
             search.againFromHere("Sending over it failed");
-        } else if (silenceNanos(connection, now) > keepAlives.silenceNanos()) {
+        } else if (silenceNanos(connection, now) > keepAlives.timers().silence()) {
             LOG.info("node does not answer, trying another one address={}", connection.address());
             search.elsewhere("It does not answer");
+        } else if (keepAlives.isDropped(connection, now, resumedAt)
+                && silenceNanos(connection, now) < keepAlives.timers().suspicious()) {
+            LOG.info("connection receives nothing, reconnecting address={}", connection.address());
+            search.againFromHere("It receives nothing");
         } else {
             keepAlives.tick(now, resumedAt);
-            if (silenceNanos(connection, now) >= keepAlives.suspiciousNanos()) {
+            if (silenceNanos(connection, now) >= keepAlives.timers().suspicious()) {
                 search.checkSuccessor();
             } else {
                 search.endCheck();

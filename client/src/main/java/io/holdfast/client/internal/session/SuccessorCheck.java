@@ -3,16 +3,18 @@ package io.holdfast.client.internal.session;
 
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
+import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.Hello;
-import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Results;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +25,12 @@ import org.jspecify.annotations.Nullable;
  * like an attempt that has timed out. This class belongs to the session thread and is not thread-safe.
  */
 final class SuccessorCheck {
+    private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final SessionKeeper keeper;
     private final Channels channels;
     private final Connection.Events answers = new Answers();
     private String leader = "";
-    private List<String> others = List.of();
     private @Nullable Connection attempt;
     private int turn = ThreadLocalRandom.current().nextInt(); // spreads the clients over the members
 
@@ -36,25 +39,26 @@ final class SuccessorCheck {
         this.channels = channels;
     }
 
-    /** Records the node that has accepted the session, and the other members. */
-    void follow(Welcome welcome) {
-        leader = welcome.getNode();
-        others = welcome.getMembersList().stream()
-                .filter(member ->
-                        !member.getNode().equals(leader) && !member.getAddress().isEmpty())
-                .map(Member::getAddress)
-                .toList();
-    }
-
     /** Begins a check at the next member, unless one is in progress. */
-    void begin(Hello resume) {
+    void begin(Hello resume, ClusterRoutes routes, long now) {
+        Connection earlier = attempt;
+        // Behind a balancer, some routes are silent: those that the client cannot use, or that pass the silent leader.
+        if (earlier != null
+                && routes.isIndirect()
+                && earlier.progress().step() != ConnectProgress.Step.OPEN
+                && now - earlier.helloAt() >= CONNECT_NANOS) {
+            earlier.progress().passOver();
+            end();
+        }
+        List<Route> others = routes.toFollowers();
         if (attempt != null || others.isEmpty()) {
             return;
         }
-        String address = others.get(Math.floorMod(turn++, others.size()));
+        leader = routes.leader();
+        Route route = others.get(Math.floorMod(turn++, others.size()));
         try {
             attempt = Connection.open(
-                    address,
+                    route,
                     channels,
                     keeper.session(),
                     resume,
@@ -78,55 +82,54 @@ final class SuccessorCheck {
      * Passes the first event of a check to the session thread. Each event takes one task, so that the end of the stream
      * cannot overtake the answer.
      *
-     * @param successor returns the address of the new leader; empty if the node has reported none
+     * @param action runs if the check is still in progress
      */
-    private void answered(Connection from, Supplier<String> successor) {
+    private void answered(Connection from, Runnable action) {
         keeper.later(
                 () -> {
                     if (from == attempt) {
-                        String address = successor.get();
                         end();
-                        if (!address.isEmpty()) {
-                            keeper.search().moveTo(address);
-                        }
+                        action.run();
                     }
                 },
                 0);
     }
 
-    /** Returns the address of the leader in a hint; empty unless it has replaced a leader that is still silent. */
-    private String successorIn(NotLeader hint, Connection from) {
+    /** Follows a hint if its leader has replaced one that is still silent. */
+    private void follow(NotLeader hint, Connection from) {
         boolean isNew = !hint.getLeader().equals(leader) && !keeper.cluster().isOther(hint.getCluster());
         Connection current = keeper.search().welcomed();
         boolean isSilent = current != null && current.lastMessageAt() - from.helloAt() < 0;
-        return isNew && isSilent ? hint.getLeaderAddress() : "";
+        if (isNew && isSilent && !hint.getLeaderAddress().isEmpty()) {
+            keeper.search().moveTo(from.route(), hint);
+        }
     }
 
     /** Receives the first frame of a check, on the thread of the transport. */
     private final class Answers implements Connection.Events {
         @Override
         public void welcome(Connection from, Welcome welcome) {
-            answered(from, from::address);
+            answered(from, () -> keeper.search().moveTo(from.route(), null));
         }
 
         @Override
         public void notLeader(Connection from, NotLeader hint) {
-            answered(from, () -> successorIn(hint, from));
+            answered(from, () -> follow(hint, from));
         }
 
         @Override
         public void sessionEnded(Connection from, SessionEnded.Reason reason) {
-            answered(from, from::address);
+            answered(from, () -> keeper.search().moveTo(from.route(), null));
         }
 
         @Override
         public void refused(Connection from, StreamRefused refused) {
-            answered(from, () -> "");
+            answered(from, () -> {});
         }
 
         @Override
         public void broken(Connection from, Status status) {
-            answered(from, () -> "");
+            answered(from, () -> {});
         }
 
         @Override
@@ -136,6 +139,9 @@ final class SuccessorCheck {
 
         @Override
         public void keepAliveAnswered(Connection from, long nonce) {}
+
+        @Override
+        public void notice(Connection from, Notice notice) {}
 
         @Override
         public void ready(Connection from) {}

@@ -9,15 +9,14 @@ public interface Channels extends AutoCloseable {
     /**
      * Creates a channel. The channel is not connected yet. The caller must shut it down.
      *
-     * @param address the address as {@code host:port}
      * @param progress receives the progress of each connection
-     * @throws IllegalArgumentException if the address is invalid
+     * @throws IllegalArgumentException if an address is invalid
      */
-    ManagedChannel open(String address, ConnectProgress progress);
+    ManagedChannel open(Route route, ConnectProgress progress);
 
-    /** Creates a channel like {@link #open(String, ConnectProgress)}, without a report of its progress. */
-    default ManagedChannel open(String address) {
-        return open(address, new ConnectProgress());
+    /** Creates a channel like {@link #open(Route, ConnectProgress)}, without a report of its progress. */
+    default ManagedChannel open(Route route) {
+        return open(route, new ConnectProgress());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.holdfast.client.internal.transport;
 
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
+import io.grpc.netty.shaded.io.netty.handler.proxy.ProxyConnectException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -24,6 +25,10 @@ public final class ConnectFailure {
         }
         if (cause instanceof ConnectTimeoutException) {
             return ConnectProgress.Step.CONNECT.unanswered();
+        }
+        if (cause instanceof ProxyConnectException) {
+            return "the connection was not relayed ("
+                    + String.valueOf(cause.getMessage()).replaceFirst(".* => [^ ]+, (status: )?", "") + ")";
         }
         if (cause instanceof ConnectException) {
             return String.valueOf(cause.getMessage()).contains("refused")

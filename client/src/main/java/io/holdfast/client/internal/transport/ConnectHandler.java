@@ -64,8 +64,10 @@ final class ConnectHandler extends ChannelDuplexHandler {
     private void connect(
             ChannelHandlerContext context, InetAddress address, @Nullable SocketAddress local, ChannelPromise promise) {
         progress.begin(ConnectProgress.Step.CONNECT);
+        progress.onPassOver(() -> names.passOver(node, address));
         promise.addListener(done -> {
             if (!done.isSuccess()) {
+                progress.onPassOver(() -> {});
                 names.failed(node, address);
             }
         });
@@ -93,5 +95,11 @@ final class ConnectHandler extends ChannelDuplexHandler {
     public void channelActive(ChannelHandlerContext context) {
         progress.begin(ConnectProgress.Step.HANDSHAKE);
         context.fireChannelActive();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object data) {
+        progress.bytesArrived();
+        context.fireChannelRead(data);
     }
 }

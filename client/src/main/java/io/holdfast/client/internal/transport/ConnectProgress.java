@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transport;
 
-/** The current step of a connection to a node, for error messages. One thread writes it, and any thread can read it. */
+import java.util.function.LongSupplier;
+
+/** The progress of a connection to a node. One thread writes it, and any thread can read it. */
 public final class ConnectProgress {
     /** The steps of a connection in their order. */
     public enum Step {
@@ -23,7 +25,38 @@ public final class ConnectProgress {
         }
     }
 
+    private final LongSupplier nanoTime;
     private volatile Step step = Step.LOOK_UP;
+    private volatile long lastBytesAt;
+    private volatile Runnable passOver = () -> {};
+
+    public ConnectProgress() {
+        this(System::nanoTime);
+    }
+
+    /** Creates the progress of a connection that begins now, by this clock. */
+    public ConnectProgress(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.lastBytesAt = nanoTime.getAsLong();
+    }
+
+    void bytesArrived() {
+        lastBytesAt = nanoTime.getAsLong();
+    }
+
+    /** Returns the time at which the last bytes have arrived, even if they are only a part of a message. */
+    public long lastBytesAt() {
+        return lastBytesAt;
+    }
+
+    void onPassOver(Runnable action) {
+        passOver = action;
+    }
+
+    /** Makes later connections to the same host name use its next IP address, because this one did not help. */
+    public void passOver() {
+        passOver.run();
+    }
 
     /** Records the beginning of a step. */
     public void begin(Step next) {

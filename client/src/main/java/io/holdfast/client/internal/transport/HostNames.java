@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transport;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,14 +12,15 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves host names on separate threads, because the name resolution of Java blocks. This can take ten seconds or
  * longer if no name server answers. IP addresses need neither a name server nor a thread.
  *
- * <p>All callers share the resolution of the same name. So there are at most as many threads as names, even if attempts
- * time out. The JVM caches the results ({@code networkaddress.cache.ttl}).
+ * <p>All callers share the resolution of the same name. So there are at most two threads for a name, even if attempts
+ * time out. The JVM caches the results. After a failure, {@link FreshAddresses} bypasses that cache.
  *
  * <p>This class is thread-safe.
  */
@@ -32,16 +35,19 @@ final class HostNames implements AutoCloseable {
     private final Resolver resolver;
     private final ThreadPoolExecutor threads;
     private final Map<String, CompletableFuture<InetAddress[]>> underWay = new ConcurrentHashMap<>();
-    private final Map<String, Failed> failures = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, Failed> failures = new ConcurrentHashMap<>();
+    private final Map<String, FreshAddresses> fresh = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
 
     /**
      * The address of a host that has failed last.
      *
-     * @param turn how often the host has changed its address
+     * @param keepsVersion whether the next address must have the same IP version
      */
-    private record Failed(InetAddress address, int turn) {}
+    private record Failed(InetAddress address, boolean keepsVersion) {}
 
-    HostNames(String threadName, Resolver resolver) {
+    HostNames(String threadName, Resolver resolver, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.resolver = resolver;
         this.threads = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
@@ -63,7 +69,15 @@ final class HostNames implements AutoCloseable {
         if (node.isLiteral()) {
             return literal(node.host());
         }
-        return shared(node.host()).thenApply(all -> all[turn(node.host()) % all.length]);
+        InetAddress[] known = freshOf(node).get();
+        if (known != null) {
+            return CompletableFuture.completedFuture(choose(node, known));
+        }
+        return shared(node.host()).thenApply(all -> choose(node, all)).whenComplete((address, failure) -> {
+            if (failure != null) {
+                freshOf(node).refresh(this::shared);
+            }
+        });
     }
 
     /**
@@ -71,16 +85,41 @@ final class HostNames implements AutoCloseable {
      * possible.
      */
     void failed(NodeAddress node, InetAddress address) {
-        failures.compute(
-                node.host(),
-                (host, before) -> before != null && before.address().equals(address)
-                        ? before
-                        : new Failed(address, before == null ? 1 : (before.turn() + 1) & Integer.MAX_VALUE));
+        avoid(node, new Failed(address, false));
     }
 
-    private int turn(String host) {
-        Failed failed = failures.get(host);
-        return failed == null ? 0 : failed.turn();
+    /**
+     * Records that the connection to this address did not lead to the leader. The next call returns another address of
+     * the same IP version, because one of the other version probably belongs to the same machine.
+     */
+    void passOver(NodeAddress node, InetAddress address) {
+        avoid(node, new Failed(address, true));
+    }
+
+    private void avoid(NodeAddress node, Failed failed) {
+        if (!node.isLiteral()) {
+            failures.put(node, failed);
+            freshOf(node).refresh(this::shared);
+        }
+    }
+
+    private FreshAddresses freshOf(NodeAddress node) {
+        return fresh.computeIfAbsent(node.host(), host -> new FreshAddresses(host, nanoTime));
+    }
+
+    private InetAddress choose(NodeAddress node, InetAddress[] all) {
+        Failed failed = failures.get(node);
+        if (failed == null) {
+            return all[0];
+        }
+        int last = Arrays.asList(all).indexOf(failed.address());
+        for (int i = 1; i <= all.length; i++) {
+            InetAddress next = all[(last + i) % all.length];
+            if (!failed.keepsVersion() || next instanceof Inet4Address == failed.address() instanceof Inet4Address) {
+                return next;
+            }
+        }
+        return all[0];
     }
 
     private static CompletableFuture<InetAddress> literal(String address) {

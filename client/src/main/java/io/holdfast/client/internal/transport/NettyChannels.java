@@ -16,6 +16,7 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.handler.proxy.HttpProxyHandler;
 import io.holdfast.client.internal.concurrent.ClientThreads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,7 +32,7 @@ public final class NettyChannels implements Channels {
     /**
      * Time without any message after which a connection is probed. The connection ends if there is no answer within
      * twice this time. Keep-alives detect a failed node much earlier. The probes detect a failed connection to a node
-     * that is alive. 10 s is the minimum of gRPC, and long enough for a probe that waits behind data on a slow link.
+     * that sends no notices. 10 s is the minimum of gRPC, and long enough for a probe that waits behind data on a slow link.
      */
     private static final long PROBE_SECONDS = 10;
     /** Maximum size of a received message. It is large, because the server limits the size of its answers. */
@@ -69,18 +70,19 @@ public final class NettyChannels implements Channels {
         this.loop = new SingleThreadIoEventLoop(
                 null, threads.named(name), epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         this.sockets = epoll ? EpollSocketChannel::new : NioSocketChannel::new;
-        this.names = new HostNames(name + "-names", resolver);
+        this.names = new HostNames(name + "-names", resolver, System::nanoTime);
     }
 
     @Override
-    public ManagedChannel open(String address, ConnectProgress progress) {
-        NodeAddress node = NodeAddress.parse(address);
+    public ManagedChannel open(Route route, ConnectProgress progress) {
+        NodeAddress node = NodeAddress.parse(route.address());
+        NodeAddress entry = NodeAddress.parse(route.entry());
         // Unresolved, so that ConnectHandler resolves the name instead of gRPC.
         return security.configure(
                         NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(node.host(), node.port())),
                         node)
                 .eventLoopGroup(loop)
-                .channelFactory(() -> connection(node, progress))
+                .channelFactory(() -> connection(entry, route.isRelayed(), progress))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .withOption(ChannelOption.TCP_NODELAY, true)
                 .withOption(ChannelOption.ALLOCATOR, BUFFERS)
@@ -111,9 +113,14 @@ public final class NettyChannels implements Channels {
         return security.failure(status, step);
     }
 
-    private Channel connection(NodeAddress node, ConnectProgress progress) {
+    private Channel connection(NodeAddress entry, boolean isRelayed, ConnectProgress progress) {
         Channel connection = sockets.newChannel();
-        connection.pipeline().addFirst(new ConnectHandler(node, names, progress));
+        connection.pipeline().addFirst(new ConnectHandler(entry, names, progress));
+        if (isRelayed) {
+            connection
+                    .pipeline()
+                    .addLast(new HttpProxyHandler(InetSocketAddress.createUnresolved(entry.host(), entry.port())));
+        }
         return connection;
     }
 

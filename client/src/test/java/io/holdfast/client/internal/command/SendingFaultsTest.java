@@ -19,6 +19,7 @@ import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.NettyChannels;
 import io.holdfast.client.internal.transport.Observers;
+import io.holdfast.client.internal.transport.Route;
 import io.holdfast.client.internal.value.RemoteValue;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
@@ -51,8 +52,8 @@ class SendingFaultsTest {
         private final Channels channels = new NettyChannels("test", Observers.NONE, ChannelSecurity.NONE);
 
         @Override
-        public ManagedChannel open(String address, ConnectProgress progress) {
-            return new FaultyChannel(channels.open(address, progress));
+        public ManagedChannel open(Route route, ConnectProgress progress) {
+            return new FaultyChannel(channels.open(route, progress));
         }
 
         @Override

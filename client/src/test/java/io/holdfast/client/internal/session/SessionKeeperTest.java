@@ -8,6 +8,7 @@ import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.Observers;
+import io.holdfast.client.internal.transport.Route;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class SessionKeeperTest {
         Error missing = new NoClassDefFoundError("com/google/protobuf/RuntimeVersion");
         Channels broken = new Channels() {
             @Override
-            public ManagedChannel open(String address, ConnectProgress progress) {
+            public ManagedChannel open(Route route, ConnectProgress progress) {
                 throw missing;
             }
 
