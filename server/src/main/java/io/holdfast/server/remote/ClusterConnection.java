@@ -30,13 +30,13 @@ import java.util.stream.Collectors;
 
 /** Connections to the Admin services of all nodes of a cluster, including nodes that are down. */
 public final class ClusterConnection implements AutoCloseable {
-    private static final Duration STATUS_PATIENCE = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 50;
 
     private final Optional<String> cluster;
     private final AdminLogin login;
     private final Optional<TlsContext> tls;
-    private final List<MemberConnection> members = new CopyOnWriteArrayList<>();
+    private final List<MemberRoute> members = new CopyOnWriteArrayList<>();
+    private volatile Optional<Endpoint> relay = Optional.empty();
     private final AtomicBoolean isCold = new AtomicBoolean(true);
 
     private ClusterConnection(Optional<String> cluster, AdminLogin login) {
@@ -46,7 +46,7 @@ public final class ClusterConnection implements AutoCloseable {
     }
 
     private void add(String name, Endpoint address) {
-        members.add(new MemberConnection(name, address, login, tls));
+        members.add(new MemberRoute(name, address, login, tls));
     }
 
     /** Creates connections without credentials to the advertised addresses. They are opened by the first call. */
@@ -85,11 +85,17 @@ public final class ClusterConnection implements AutoCloseable {
         }
         return find(name)
                 .orElseThrow(() -> new CommandFailedException("there is no node '" + name + "'; the nodes are "
-                        + members.stream().map(MemberConnection::name).collect(Collectors.joining(", "))));
+                        + connections().stream().map(MemberConnection::name).collect(Collectors.joining(", "))));
     }
 
     private Optional<MemberConnection> find(String name) {
-        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+        return connections().stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst();
+    }
+
+    private List<MemberConnection> connections() {
+        return members.stream().map(MemberRoute::connection).toList();
     }
 
     /**
@@ -129,13 +135,27 @@ public final class ClusterConnection implements AutoCloseable {
                     .ifPresentOrElse(
                             unnamed -> unnamed.learnName(member.getNode()), () -> add(member.getNode(), address));
         }
+        for (MemberStatus member : reported) {
+            members.stream()
+                    .filter(route -> route.connection().name().equals(member.getNode()))
+                    .forEach(route -> route.identify(Endpoint.parse(member.getClientAddress())));
+        }
         return !unknown.isEmpty();
     }
 
-    /** Calls all nodes in parallel, so the deadline passes only once if several of them are frozen. */
+    private Map<MemberConnection, ListenableFuture<NodeStatus>> ask() {
+        StatusPoll poll = new StatusPoll(relay);
+        try {
+            return poll.run(members);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        } finally {
+            relay = poll.relay();
+        }
+    }
+
     private List<MemberView> poll() {
-        Map<MemberConnection, ListenableFuture<NodeStatus>> asked = new LinkedHashMap<>();
-        members.forEach(member -> asked.put(member, member.statusLater(STATUS_PATIENCE)));
+        Map<MemberConnection, ListenableFuture<NodeStatus>> asked = ask();
         List<MemberView> views = asked.entrySet().stream()
                 .map(call -> view(call.getKey(), call.getValue()))
                 .sorted(Comparator.comparing(MemberView::name))
@@ -237,7 +257,7 @@ public final class ClusterConnection implements AutoCloseable {
     public Map<String, StateHash> hashes(Duration patience) {
         StateHashTicket ticket = ticket(patience);
         Map<String, StateHash> hashes = new LinkedHashMap<>();
-        for (MemberConnection member : members) {
+        for (MemberConnection member : connections()) {
             hashes.put(member.name(), member.call(patience, admin -> admin.getStateHash(ticket)));
         }
         return hashes;
@@ -289,6 +309,6 @@ public final class ClusterConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(MemberConnection::close);
+        members.forEach(MemberRoute::close);
     }
 }

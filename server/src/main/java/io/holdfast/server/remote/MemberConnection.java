@@ -2,10 +2,13 @@
 package io.holdfast.server.remote;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.IdentifyRequest;
+import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.StaleReadRequest;
@@ -18,6 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Connection to the Admin service of one node. Each call has a deadline, and fails with a message of one line that
@@ -36,10 +40,15 @@ public final class MemberConnection implements AutoCloseable {
 
     /** @param name the name of the node; empty if it is not known yet */
     MemberConnection(String name, Endpoint address, AdminLogin login, Optional<TlsContext> tls) {
+        this(name, address, tls, () -> login.channel(address, tls).build());
+    }
+
+    /** @param channels returns a new channel to the node */
+    MemberConnection(String name, Endpoint address, Optional<TlsContext> tls, Supplier<ManagedChannel> channels) {
         this.name = name;
         this.tls = tls;
         this.address = address;
-        this.channel = new ReconnectingChannel(() -> login.channel(address, tls).build());
+        this.channel = new ReconnectingChannel(channels);
     }
 
     public Endpoint address() {
@@ -64,6 +73,12 @@ public final class MemberConnection implements AutoCloseable {
         return AdminGrpc.newFutureStub(channel)
                 .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
                 .status(StatusRequest.getDefaultInstance());
+    }
+
+    ListenableFuture<Identity> identityLater(Duration patience) {
+        return AdminGrpc.newFutureStub(channel)
+                .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .identify(IdentifyRequest.getDefaultInstance());
     }
 
     /**

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.TlsOptions;
+import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.node.Node;
+import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.remote.ClusterConnection;
+import io.holdfast.server.remote.TrialAccess;
+import io.holdfast.server.tls.TrialCertificates;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The client and the command line have only the address of a TCP balancer, and log in with certificates. The advertised
+ * addresses accept connections, but send nothing.
+ */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OneAddressIT {
+    private static final List<String> NAMES = List.of("n1", "n2", "n3");
+
+    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+    private final List<ServerSocket> silent = new ArrayList<>();
+    private Path folder;
+    private TrialCertificates certificates;
+    private ClusterConfig config;
+    private Balancer balancer;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        folder = temporary;
+        certificates = new TrialCertificates(folder.resolve("tls"));
+        Path file = Files.writeString(folder.resolve("holdfast.yaml"), configuration());
+        Instant now = Instant.now();
+        certificates.create(
+                ConfigReader.read(file).members(),
+                TrialAccess.CLIENTS,
+                now.minusSeconds(3_600),
+                now.plusSeconds(3_600));
+        config = ConfigReader.read(Files.writeString(file, certificates.yaml(), StandardOpenOption.APPEND));
+        for (String name : NAMES) {
+            start(name);
+        }
+        balancer = new Balancer(() -> port("n1"));
+        try (ClusterConnection cluster =
+                ClusterConnection.to(config, MemberConfig::client, TrialAccess.login(certificates, "root"))) {
+            TrialAccess.enable(cluster);
+        }
+    }
+
+    private String configuration() throws IOException {
+        StringBuilder yaml = new StringBuilder(
+                "cluster: outside\nsessions: {ttl: 60s, grace: 4s}\ndisk: {low: 64MiB, critical: 16MiB}\nnodes:\n");
+        int port = 10_000 + new Random().nextInt(19_000); // below the ports of outgoing connections
+        for (String name : NAMES) {
+            silent.add(new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress()));
+            int client = free(port);
+            int raft = free(client + 1);
+            int http = free(raft + 1);
+            port = http + 1;
+            String routes = NAMES.stream()
+                    .filter(other -> !other.equals(name))
+                    .map(other -> "%s: {client: 127.0.0.1:%d, raft: 127.0.0.1:%d}".formatted(other, client, raft))
+                    .collect(Collectors.joining(", "));
+            yaml.append("  %s: {client: {listen: 127.0.0.1:%d, advertise: 127.0.0.1:%d}, raft: 127.0.0.1:%d,"
+                            .formatted(
+                                    name, client, silent.get(silent.size() - 1).getLocalPort(), raft))
+                    .append(" http: 127.0.0.1:%d, data: %s, routes: {%s}}\n".formatted(http, name, routes));
+        }
+        return yaml.toString();
+    }
+
+    private static int free(int from) {
+        try (ServerSocket socket = new ServerSocket(from, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            return free(from + 1);
+        }
+    }
+
+    private void start(String name) throws NodeStartException {
+        nodes.put(name, Node.start(config.forNode(name), (reason, cause) -> nodes.remove(name)));
+    }
+
+    @BeforeEach
+    void leadToOneFollower() throws NodeStartException {
+        for (String name : NAMES) {
+            if (!nodes.containsKey(name)) {
+                start(name);
+            }
+        }
+        await(() -> nodes.values().stream().allMatch(node -> node.notReady().isEmpty()));
+        int follower = port(NAMES.get((NAMES.indexOf(leader()) + 1) % NAMES.size()));
+        balancer.choose(() -> follower);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        balancer.close();
+        nodes.values().parallelStream().forEach(Node::close);
+        for (ServerSocket socket : silent) {
+            socket.close();
+        }
+    }
+
+    private int port(String node) {
+        return config.requireMember(node).client().port();
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            ClusterConnection.sleep(10); // the timeout of the test interrupts it
+        }
+    }
+
+    private String leader() {
+        AtomicReference<String> leader = new AtomicReference<>();
+        await(() -> nodes.entrySet().stream().anyMatch(node -> {
+            leader.set(node.getKey());
+            return node.getValue().isServing();
+        }));
+        return leader.get();
+    }
+
+    private HoldfastClient connect() {
+        return HoldfastClient.builder()
+                .addresses(balancer.address())
+                .tls(TlsOptions.trusting(certificates.ca())
+                        .withCertificate(certificates.certificate("app"), certificates.key("app")))
+                .connect();
+    }
+
+    /** Runs a command, and returns its exit code, a space and its output. */
+    private String run(String line) {
+        StringWriter output = new StringWriter();
+        Stream<Object> options = Stream.of(
+                "--endpoints",
+                balancer.address(),
+                "--ca",
+                certificates.ca(),
+                "--cert",
+                certificates.certificate("root"),
+                "--key",
+                certificates.key("root"));
+        int code = HoldfastCommand.commandLine()
+                .setOut(new PrintWriter(output, true))
+                .setErr(new PrintWriter(output, true))
+                .execute(Stream.concat(Stream.of(line.split(" ")), options.map(String::valueOf))
+                        .toArray(String[]::new));
+        return (code + " " + output).strip();
+    }
+
+    @Test
+    void client_keepsItsLock_acrossACutAndAFailover() throws InterruptedException {
+        try (HoldfastClient client = connect()) {
+            var held = client.lock("job").acquire();
+            var event = client.event("e");
+            balancer.cut();
+            event.set();
+            nodes.remove(leader()).close();
+            event.clear();
+            await(() -> !event.isSetStale().value());
+            held.release();
+        }
+    }
+
+    @Test
+    void commands_reachEachNode() {
+        assertThat(run("hash")).startsWith("0 ").contains(NAMES);
+        assertThat(run("user list")).startsWith("0 ").contains("app");
+    }
+
+    @Test
+    @Tag("nightly")
+    void commands_work_whileTheBalancerAlsoChoosesANodeThatIsDown() {
+        String down = NAMES.get((NAMES.indexOf(leader()) + 1) % NAMES.size());
+        nodes.remove(down).close();
+        AtomicInteger turn = new AtomicInteger(NAMES.indexOf(down));
+        balancer.choose(() -> port(NAMES.get(turn.getAndIncrement() % NAMES.size())));
+
+        assertThat(run("status")).startsWith("0 ").contains("2 of 3 voters are ready");
+        assertThat(run("snapshot " + leader())).startsWith("0 ");
+        assertThat(run("backup " + folder.resolve("state.backup"))).startsWith("0 ");
+        assertThat(run("leader transfer")).startsWith("0 ");
+        assertThat(run("set greeting 1")).startsWith("0");
+    }
+
+    /** Returns the connections of the session and of the keep-alives. */
+    private List<Balancer.Link> bothLinks() {
+        AtomicReference<List<Balancer.Link>> links = new AtomicReference<>();
+        await(() -> links.updateAndGet(before -> balancer.links()).size() == 2);
+        return links.get();
+    }
+
+    @Test
+    void droppedRequests_endTheConnection_longBeforeThePingsOfGrpc() throws Exception {
+        try (HoldfastClient client = connect()) {
+            var held = client.lock("dropped").acquire();
+            bothLinks().get(0).dropsRequests = true;
+            held.releaseAsync().get(20, TimeUnit.SECONDS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    @Tag("nightly")
+    void idleConnectionThatIsDropped_isReplaced(int which) throws InterruptedException {
+        try (HoldfastClient client = connect()) {
+            var held = client.lock("idle").acquire();
+            List<Balancer.Link> links = bothLinks();
+            links.get(which).dropsAnswers = true;
+            long patience = System.nanoTime() + TimeUnit.SECONDS.toNanos(20); // less than the pings of gRPC need
+            await(() -> !balancer.links().contains(links.get(which)) || System.nanoTime() - patience > 0);
+            assertThat(balancer.links()).doesNotContain(links.get(which)).containsAll(links.subList(0, which));
+            held.release();
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void requestThatTakesLongerThanTheGracePeriod_keepsItsConnection() {
+        try (HoldfastClient client = connect()) {
+            var dict = client.dict("slow", String.class, String.class);
+            Balancer.Link session = bothLinks().get(0);
+            session.requestNanos = TimeUnit.MILLISECONDS.toNanos(200);
+            dict.put("large", "x".repeat(250 << 10));
+            assertThat(balancer.links()).contains(session);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.remote;
+
+import io.grpc.HttpConnectProxiedSocketAddress;
+import io.grpc.ProxyDetector;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.tls.TlsContext;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * A node, and the connection that leads to it. If the node's address does not work, another node relays the
+ * connection. Safe for any thread.
+ */
+final class MemberRoute implements AutoCloseable {
+    /** Makes gRPC try the IP addresses of a name in random order, because it waits long for one that is silent. */
+    private static final Map<String, ?> ANY_ADDRESS =
+            Map.of("loadBalancingConfig", List.of(Map.of("pick_first", Map.of("shuffleAddressList", true))));
+
+    private final AdminLogin login;
+    private final Optional<TlsContext> tls;
+    private volatile Way way;
+    private Optional<Endpoint> advertised;
+    private boolean needsPin;
+    /** The connection before this one. It stays open, because a caller may still use it. */
+    private Optional<MemberConnection> former = Optional.empty();
+
+    /**
+     * A connection to a node.
+     *
+     * @param entry the address to which it opens its TCP connections
+     */
+    record Way(MemberConnection connection, Endpoint entry) {
+        boolean isRelayed() {
+            return !entry.equals(connection.address());
+        }
+    }
+
+    /** @param name the name of the node; empty for an address that the user has given, which may lead to any node */
+    MemberRoute(String name, Endpoint address, AdminLogin login, Optional<TlsContext> tls) {
+        this.login = login;
+        this.tls = tls;
+        this.way = new Way(new MemberConnection(name, address, login, tls), address);
+        this.advertised = name.isEmpty() ? Optional.empty() : Optional.of(address);
+    }
+
+    Way way() {
+        return way;
+    }
+
+    MemberConnection connection() {
+        return way.connection();
+    }
+
+    /** Returns whether the address is known by which a relay finds the node. */
+    synchronized boolean isIdentified() {
+        return advertised.isPresent();
+    }
+
+    /** Records the address that the node advertises, unless one is known. */
+    synchronized void identify(Endpoint address) {
+        if (advertised.isEmpty()) {
+            advertised = Optional.of(address);
+            needsPin = !address.equals(connection().address());
+        }
+    }
+
+    /**
+     * Returns true once if the connection should name its node. Its address may be that of a balancer, which would pass
+     * the next TCP connection to another node.
+     */
+    synchronized boolean takePin() {
+        boolean wanted = needsPin;
+        needsPin = false;
+        return wanted;
+    }
+
+    /** Returns a new direct connection to the same address. A balancer may pass it to another node. */
+    Way again() {
+        Endpoint address = connection().address();
+        return new Way(
+                new MemberConnection(
+                        isIdentified() ? connection().name() : "",
+                        address,
+                        tls,
+                        () -> login.channel(address, tls)
+                                .defaultServiceConfig(ANY_ADDRESS)
+                                .build()),
+                address);
+    }
+
+    /** Returns a new connection that the node at an address relays. The node of this route must be identified. */
+    synchronized Way through(Endpoint relay) {
+        Endpoint address = advertised.orElseThrow();
+        ProxyDetector proxy = target -> {
+            InetAddress[] all = InetAddress.getAllByName(relay.host());
+            return HttpConnectProxiedSocketAddress.newBuilder()
+                    .setTargetAddress((InetSocketAddress) target)
+                    .setProxyAddress(new InetSocketAddress(sameVersion(all), relay.port()))
+                    .build();
+        };
+        return new Way(
+                new MemberConnection(
+                        connection().name(),
+                        address,
+                        tls,
+                        () -> login.channel(address, tls).proxyDetector(proxy).build()),
+                relay);
+    }
+
+    /** Returns any address of the same IP version as the first one. */
+    private static InetAddress sameVersion(InetAddress[] all) {
+        List<InetAddress> same = Arrays.stream(all)
+                .filter(each -> each instanceof Inet4Address == all[0] instanceof Inet4Address)
+                .toList();
+        return same.get(ThreadLocalRandom.current().nextInt(same.size()));
+    }
+
+    /** Uses another connection from now on. */
+    synchronized void use(Way other) {
+        former.ifPresent(MemberConnection::close);
+        former = Optional.of(connection());
+        way = other;
+    }
+
+    @Override
+    public synchronized void close() {
+        former.ifPresent(MemberConnection::close);
+        connection().close();
+    }
+}
