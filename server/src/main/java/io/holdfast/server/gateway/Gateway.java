@@ -146,8 +146,8 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
         return context.handshake().answerWaiting();
     }
 
-    private @Nullable SessionStream streamOf(SessionId session) {
-        return streams.of(session);
+    private Optional<SessionStream> streamOf(SessionId session) {
+        return Optional.ofNullable(streams.of(session));
     }
 
     /**
@@ -158,7 +158,7 @@ public final class Gateway extends SessionsGrpc.SessionsImplBase implements Auto
      */
     public void serveWaitingClients(LeaderTerm term, long now) {
         confirmations.tick(term);
-        streams.notices().tick(now);
+        streams.notices().tick(term, now);
     }
 
     /** Returns the number of open session streams. */

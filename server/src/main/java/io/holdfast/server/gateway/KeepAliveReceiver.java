@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.protocol.v1.SessionKey;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -31,7 +32,7 @@ final class KeepAliveReceiver {
     private final Leadership leadership;
     private final Confirmations confirmations;
     private final Notices notices;
-    private final Function<SessionId, @Nullable SessionStream> streamOf;
+    private final Function<SessionId, Optional<SessionStream>> streamOf;
     private final Set<KeepAliveCall> open = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<SessionId, KeepAliveCall> streams = new ConcurrentHashMap<>();
 
@@ -46,7 +47,7 @@ final class KeepAliveReceiver {
 
     /**
      * @param unopened holds the streams without a message
-     * @param streamOf returns the stream of a session on this node; null if it has none
+     * @param streamOf returns the stream of a session on this node; empty if it has none
      */
     KeepAliveReceiver(
             Batcher batcher,
@@ -54,7 +55,7 @@ final class KeepAliveReceiver {
             Leadership leadership,
             Confirmations confirmations,
             Notices notices,
-            Function<SessionId, @Nullable SessionStream> streamOf) {
+            Function<SessionId, Optional<SessionStream>> streamOf) {
         this.streamOf = streamOf;
         this.confirmations = confirmations;
         this.notices = notices;
@@ -90,7 +91,7 @@ final class KeepAliveReceiver {
             return null;
         }
         // After a failover, the secret alone must not preserve the session of a user whose credentials were revoked.
-        if (now.kernel().policy().isEnabled() && streamOf.apply(session) == null) {
+        if (now.kernel().policy().isEnabled() && streamOf.apply(session).isEmpty()) {
             stream.end(Status.UNAVAILABLE.withDescription("The session has no connection."));
             return null;
         }
@@ -132,10 +133,7 @@ final class KeepAliveReceiver {
                 confirm.run();
             }));
         }
-        SessionStream stream = streamOf.apply(session);
-        if (stream != null) {
-            notices.keepAlive(stream, source.equals(stream));
-        }
+        streamOf.apply(session).ifPresent(stream -> notices.keepAlive(stream, source.equals(stream)));
     }
 
     /**

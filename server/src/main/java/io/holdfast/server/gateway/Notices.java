@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * their stream works. {@code session.proto} has the rules. Safe for any thread.
  */
 final class Notices {
-    /** Time between two notices to a client whose Hello waits. The client waits 500 ms after each. */
-    static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** Time after which a waiting Hello needs the next notice. That takes a round, and the client waits 500 ms. */
+    static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Bytes between two keep-alives from which a connection receives requests. Pings of HTTP/2 are fewer. */
     private static final long PROGRESS_BYTES = 256;
@@ -24,11 +24,12 @@ final class Notices {
     private final Set<Listener> waiting = ConcurrentHashMap.newKeySet();
     private volatile Notice current = Notice.getDefaultInstance();
 
-    /** Stream that accepts notices. Only the ticks use {@code sentAt}. The object guards its other fields. */
+    /** Stream that accepts notices. The object guards the fields that are not volatile. */
     private static final class Listener {
         final SessionStream stream;
         Notice sent = Notice.getDefaultInstance();
-        long sentAt;
+        volatile long sentAt;
+        volatile boolean awaitsRound;
         long receivedBytes;
 
         Listener(SessionStream stream, long now) {
@@ -65,19 +66,28 @@ final class Notices {
     }
 
     /** Reads the current facts, and sends them to the clients that wait for Welcome. */
-    void tick(long now) {
-        Notice facts = Notice.newBuilder()
+    void tick(LeaderTerm term, long now) {
+        current = Notice.newBuilder()
                 .addAllMembers(directory.members())
                 .setConfirmMillis(confirmations.recentMillis())
                 .build();
-        current = facts;
         waiting.removeIf(listener -> listener.stream.session() != null);
         for (Listener listener : waiting) {
-            if (now - listener.sentAt >= WAITING_NANOS && listener.stream.unsentBytes() == 0) {
+            if (listener.awaitsRound) {
                 listener.sentAt = now;
-                listener.stream.notice(facts);
+            } else if (now - listener.sentAt >= WAITING_NANOS) {
+                listener.awaitsRound = true;
+                // A leader that was replaced without noticing it must not keep the client from its successor.
+                Runnable unused = confirmations.add(term, () -> stillWaits(listener));
             }
         }
+    }
+
+    private void stillWaits(Listener listener) {
+        if (listener.stream.session() == null && listener.stream.unsentBytes() == 0) {
+            listener.stream.notice(current);
+        }
+        listener.awaitsRound = false;
     }
 
     /**

@@ -12,9 +12,12 @@ import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.raft.LogBatch;
+import io.holdfast.server.raft.ReplicatedLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -93,17 +96,31 @@ class NoticesTest {
     }
 
     @Test
-    void helloThatWaitsForTheLog_getsANoticeEvery200Millis() {
-        synchronized (leader) { // no entry is applied meanwhile
-            hello(true);
-            for (int i = 0; i < 6; i++) {
-                tick(Notices.WAITING_NANOS / 2);
+    void helloThatWaitsForTheLog_getsNotices_onlyWhileAMajorityConfirmsTheLeader() {
+        List<CompletableFuture<Void>> rounds = new CopyOnWriteArrayList<>();
+        leader.gateway.leadership().leadershipGained(2, leader.kernel, new ReplicatedLog() {
+            @Override
+            public CompletableFuture<Void> append(LogBatch batch) {
+                return new CompletableFuture<>();
             }
-            assertThat(notices()).hasSize(3);
+
+            @Override
+            public CompletableFuture<Void> confirmTerm() {
+                rounds.add(new CompletableFuture<>());
+                return rounds.get(rounds.size() - 1);
+            }
+        });
+        hello(true);
+        for (int i = 0; i < 2; i++) {
+            int confirmed = i;
+            eventually("a round begins", Duration.ofSeconds(30), () -> {
+                tick(Notices.WAITING_NANOS);
+                return rounds.size() > confirmed;
+            });
+            assertThat(notices()).hasSize(confirmed);
+            rounds.get(confirmed).complete(null);
+            assertThat(notices()).hasSize(confirmed + 1);
         }
-        awaitWelcome();
-        tick(Notices.WAITING_NANOS);
-        assertThat(notices()).hasSize(3);
     }
 
     @Test
