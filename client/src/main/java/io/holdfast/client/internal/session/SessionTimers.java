@@ -49,7 +49,7 @@ record SessionTimers(long ttl, long grace, long confirm) {
         return Math.max(1, Math.min(MOST_SILENCE, grace / 5 * 3)) + 2 * confirm;
     }
 
-    /** Returns the time without any bytes after which the session's connection has failed, although the node answers. */
+    /** Returns the time without any bytes after which the session's connection has failed. */
     long dropped() {
         return grace / 4 * 3 + confirm;
     }

@@ -32,7 +32,8 @@ public final class NettyChannels implements Channels {
     /**
      * Time without any message after which a connection is probed. The connection ends if there is no answer within
      * twice this time. Keep-alives detect a failed node much earlier. The probes detect a failed connection to a node
-     * that sends no notices. 10 s is the minimum of gRPC, and long enough for a probe that waits behind data on a slow link.
+     * that sends no notices. 10 s is the minimum of gRPC, and long enough for a probe that waits behind data on a slow
+     * link.
      */
     private static final long PROBE_SECONDS = 10;
     /** Maximum size of a received message. It is large, because the server limits the size of its answers. */
