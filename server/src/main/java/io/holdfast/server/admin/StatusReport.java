@@ -62,6 +62,7 @@ final class StatusReport {
                 .setNode(config.self().name())
                 .setState(node.state())
                 .setServing(serving)
+                .setRelays(true)
                 .setConnections(gateway.connections())
                 .addAllMembers(node.members())
                 .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
