@@ -15,7 +15,7 @@ final class UsageMetrics {
     private final LabelledGauges<PrefixUsage> used;
     private final LabelledGauges<PrefixUsage> byteQuotas;
     private final LabelledGauges<PrefixUsage> objectQuotas;
-    private List<PrefixUsage> all = List.of();
+    private volatile List<PrefixUsage> all = List.of();
     private List<PrefixUsage> shown = List.of();
 
     UsageMetrics(MeterRegistry registry) {

@@ -11,6 +11,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.gateway.ClientConnections;
+import io.holdfast.server.gateway.ConnectionReserve;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class RelaysTest {
                 "n1",
                 100,
                 metrics,
-                new ClientConnections(SecurityConfig.Quotas.NONE, metrics, () -> false),
+                new ClientConnections(SecurityConfig.Quotas.NONE, new ConnectionReserve(100, 0), metrics, () -> false),
                 new Relays(config, () -> members, SOCKETS, metrics),
                 Optional.empty());
         server = loops.use(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
