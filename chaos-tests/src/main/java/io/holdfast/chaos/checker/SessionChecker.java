@@ -14,7 +14,8 @@ final class SessionChecker implements Checker {
 
     @Override
     public String description() {
-        return "A session keeps its grants until its TTL ends, or its grace period without a connection.";
+        return "A session keeps its grants until its TTL ends, or its grace period without a connection. "
+                + "A harmless fault costs no session.";
     }
 
     @Override
@@ -27,6 +28,13 @@ final class SessionChecker implements Checker {
         for (Operation loss : history.of(RunKeys.SESSION)) {
             Optional.ofNullable(lastCalls.get(loss.argument(0)))
                     .ifPresent(last -> checkLoss(history, last, loss, findings));
+            for (Operation fault : history.of(RunKeys.HARMLESS)) {
+                findings.require(
+                        loss.start() < fault.start() || loss.start() > fault.end(),
+                        "A session ended during a fault that must cost none.",
+                        fault,
+                        loss);
+            }
         }
         checkGrants(history, lastCalls, findings);
     }

@@ -25,7 +25,9 @@ public final class SystemFaults {
     private static final int DRIFT_PERCENT = 24;
     private static final int DRIFT_SINCE = 32;
     private static final int CLOCK_CALLS = 40;
-    private static final int BYTES = 48;
+    private static final int SYNC_MILLIS = 48;
+    private static final int FREE_BYTES = 56;
+    private static final int BYTES = 64;
 
     /** Behaviour of the disk below a data folder. */
     public enum Disk {
@@ -37,10 +39,14 @@ public final class SystemFaults {
         FULL(3),
         /** Writes fail with EROFS. */
         READ_ONLY(4),
-        /** Each sync takes 200 ms. */
+        /** Syncs are delayed; see {@link SystemFaults#delaySyncs}. */
         SLOW(5),
         /** Syncs block. */
-        STALLED(6);
+        STALLED(6),
+        /** Writes and syncs block. */
+        FROZEN(7),
+        /** The volume reports less free space; see {@link SystemFaults#setFreeSpace}. */
+        LIMITED(8);
 
         private final int code;
 
@@ -75,6 +81,18 @@ public final class SystemFaults {
 
     public void setDisk(String node, Disk disk) {
         control(node).putLong(DISK_CALLS, 0).putLong(DISK, disk.code);
+    }
+
+    /** Makes each sync take that much longer. */
+    public void delaySyncs(String node, int millis) {
+        control(node).putLong(SYNC_MILLIS, millis);
+        setDisk(node, Disk.SLOW);
+    }
+
+    /** Makes the volume report that many free bytes. Writes still succeed. */
+    public void setFreeSpace(String node, long bytes) {
+        control(node).putLong(FREE_BYTES, bytes);
+        setDisk(node, Disk.LIMITED);
     }
 
     /** Returns the number of calls that the fault of the disk has affected. */

@@ -6,6 +6,7 @@ import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.chaos.testbed.Testbed;
 import io.holdfast.server.remote.MemberView;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -36,12 +37,20 @@ public record Evidence(boolean isConclusive, String text) {
     static Evidence ofFailover(Testbed bed, Consumer<String> strike) {
         String leader = bed.nodes().leader();
         long before = bed.nodes().term();
+        long struck = System.nanoTime();
         strike.accept(leader);
         long after = bed.nodes().awaitTermAfter(before);
+        String delay = since(struck);
         bed.clients().awaitService();
         bed.linger(300, 1_000);
         return new Evidence(
-                after > before, leader + " led in term " + before + "; another node serves in term " + after);
+                after > before,
+                leader + " led in term " + before + "; another node serves in term " + after + " after " + delay);
+    }
+
+    /** Returns the time since an instant of {@link System#nanoTime()}, in words. */
+    static String since(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos) + " ms";
     }
 
     /** Observes for a random time in this range of milliseconds that the cluster serves no call without these nodes. */

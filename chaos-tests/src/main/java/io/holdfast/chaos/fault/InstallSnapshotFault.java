@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.fault;
 
+import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.testbed.Testbed;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.server.raft.FileTrees;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Installation of a snapshot under load. */
 final class InstallSnapshotFault implements Fault {
@@ -47,6 +53,16 @@ final class InstallSnapshotFault implements Fault {
             client.delete(bed.prefix() + "ballast");
         }
         bed.nodes().start(follower);
+    }
+
+    /** Waits until a follower has received the first bytes of a snapshot, and returns the folder that has them. */
+    static Path awaitFirstBytes(Testbed bed, String follower) throws IOException {
+        try (Stream<Path> groups = Files.list(bed.nodes().data(follower).resolve("raft"))) {
+            Path received = groups.findFirst().orElseThrow().resolve("tmp");
+            Await.within(Duration.ofMinutes(1), () -> FileTrees.bytes(received) == 0); // remains of an earlier crash
+            Await.within(Duration.ofMinutes(1), () -> FileTrees.bytes(received) > 0);
+            return received;
+        }
     }
 
     private static long committed(Testbed bed) {

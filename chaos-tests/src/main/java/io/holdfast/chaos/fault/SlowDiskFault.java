@@ -23,7 +23,7 @@ final class SlowDiskFault implements Fault {
     public Evidence inject(Testbed bed) {
         SystemFaults system = bed.equipment().system();
         List<String> nodes = bed.majority();
-        nodes.forEach(node -> system.setDisk(node, SystemFaults.Disk.SLOW));
+        nodes.forEach(node -> system.delaySyncs(node, 200));
         bed.linger(1_000, 3_000);
         bed.endure();
         return Evidence.count(nodes.stream().mapToLong(system::diskCalls).sum(), "syncs of " + nodes + " delayed");

@@ -13,7 +13,7 @@ public final class RunKeys {
     /** Note that the cluster did not do in time what it must do. */
     public static final String STALL = "run/stall";
 
-    /** Note that the named node serves. Its value is the term. */
+    /** Note that the named node serves. Its values are the term and the number of nodes. */
     public static final String LEADER = "run/leader";
 
     /** Note with the hash of the named node's state. Its value is the log index. */
@@ -30,6 +30,9 @@ public final class RunKeys {
      * detail is the previous state of the client.
      */
     public static final String SESSION = "run/session";
+
+    /** Part of a fault that must cost no session. */
+    public static final String HARMLESS = "run/harmless";
 
     /** Note of a behaviour that the documentation does not allow, such as an unexpected exception. */
     public static final String ERROR = "run/error";

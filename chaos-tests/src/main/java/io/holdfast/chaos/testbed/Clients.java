@@ -58,15 +58,29 @@ public final class Clients implements AutoCloseable {
     /** Starts the missing processes, and waits until each has an acknowledged call. */
     public void start() {
         while (running.size() < PROCESSES) {
-            int number = all.size() + 1;
-            ClientProcess process = ClientProcess.start(addresses, logs, "p" + number, programs.apply(number));
-            all.add(process);
-            running.add(process);
+            add(addresses);
         }
         Await.until(
                 START_PATIENCE,
-                () -> status(running, ACKNOWLEDGED).filter(count -> count > 0).count() == PROCESSES,
+                () -> status(running, ACKNOWLEDGED).filter(count -> count > 0).count() == running.size(),
                 "a new client has no acknowledged call");
+    }
+
+    /** Starts a further process with these addresses, without waiting for it. */
+    public ClientProcess add(String given) {
+        int number = all.size() + 1;
+        ClientProcess process = ClientProcess.start(given, logs, "p" + number, programs.apply(number));
+        all.add(process);
+        running.add(process);
+        return process;
+    }
+
+    /** Stops the workers of a process, closes its clients, and ends it. */
+    public void remove(ClientProcess process) {
+        send(process, "stop");
+        process.await("stopped", PATIENCE);
+        send(process, "close");
+        end(process, 0);
     }
 
     /** Returns a random running process. */
@@ -126,10 +140,20 @@ public final class Clients implements AutoCloseable {
     public void awaitOpenCalls() {
         long now = System.nanoTime();
         Await.until(PATIENCE, () -> oldestOpen() > now, "calls have not ended");
+        awaitAllServed(now, PATIENCE);
+    }
+
+    /** Waits until the cluster acknowledges a call of each client that begins from now on. */
+    public void awaitAllServed() {
+        awaitAllServed(System.nanoTime(), PATIENCE);
+    }
+
+    /** Waits until the cluster has acknowledged a call of each client that began after that instant. */
+    public void awaitAllServed(long sinceNanos, Duration patience) {
         Await.until(
-                PATIENCE,
-                () -> status(running, ALL_SERVED).allMatch(start -> start > now),
-                "a healthy cluster has acknowledged no call of a client");
+                patience,
+                () -> status(running, ALL_SERVED).allMatch(start -> start > sinceNanos),
+                "a healthy majority has acknowledged no call of a client");
     }
 
     /** Stops the workers, lets one client read the final state, and ends the processes. */

@@ -4,7 +4,10 @@ package io.holdfast.chaos.testbed;
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.ProcessCluster;
+import io.holdfast.chaos.history.HistoryRecord;
+import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.Recorder;
+import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.chaos.network.ProxyNetwork;
 import io.holdfast.client.HoldfastClient;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /**
  * Everything that a fault can use. One thread uses it.
@@ -88,6 +92,18 @@ public record Testbed(
     public void endure() {
         linger(1_000, 3_000);
         clients.awaitService();
+    }
+
+    /**
+     * Runs a part of a fault that must cost no session, and then waits until each client is served. A client may notice
+     * the loss of its session only when it reaches a leader.
+     */
+    public <T> T keepingSessions(Supplier<T> part) {
+        HistoryRecord invocation = recorder.invoke(RunKeys.HARMLESS, "harmless", List.of());
+        T result = part.get();
+        clients.awaitAllServed();
+        recorder.complete(invocation, RecordType.OK, List.of(), "");
+        return result;
     }
 
     /** Returns a new client in this process, whose calls are not recorded. */

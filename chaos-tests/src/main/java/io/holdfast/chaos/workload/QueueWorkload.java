@@ -60,7 +60,12 @@ final class QueueWorkload implements Workload {
     /** Waits at a queue that no other worker uses, so that a lost wake-up does not look like a timeout. */
     private static void relay(Recorded<SharedQueue<Long>> queue) {
         Future<?> woken = queue.object().takeAsync();
-        queue.run("relay", object -> object.offer(0L));
+        try {
+            queue.run("relay", object -> object.offer(0L));
+        } catch (CallFailedException e) {
+            woken.cancel(false); // it would take the item of the next relay
+            throw e;
+        }
         queue.run("wake-up", object -> EventWorkload.confirm(woken, object));
     }
 

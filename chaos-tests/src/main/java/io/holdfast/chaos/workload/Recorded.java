@@ -7,6 +7,7 @@ import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.LeaseLostException;
+import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.lock.LockHandle;
@@ -87,7 +88,9 @@ record Recorded<T>(T object, String key, Recorder recorder) {
     }
 
     private void failed(HistoryRecord invocation, Throwable failure) {
-        boolean isRefused = REFUSALS.contains(failure.getClass());
+        boolean isRefused = REFUSALS.contains(failure.getClass())
+                || (failure instanceof ResourceExhaustedException full
+                        && full.bound().equals("disk.low"));
         recorder.complete(invocation, isRefused ? RecordType.FAIL : RecordType.INFO, List.of(), failure.toString());
         if (!isRefused && !(failure instanceof SessionLostException)) {
             recorder.note(RunKeys.ERROR, invocation.name(), failure.toString());

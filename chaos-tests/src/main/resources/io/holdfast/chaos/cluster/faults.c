@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/statvfs.h>
 #include <sys/time.h>
 #include <sys/uio.h>
 #include <time.h>
@@ -28,10 +29,10 @@
         next = dlsym(RTLD_NEXT, #name);                                                                                \
     }
 
-enum disk { HEALTHY, WRITE_ERROR, SYNC_ERROR, FULL, READ_ONLY, SLOW, STALLED };
+enum disk { HEALTHY, WRITE_ERROR, SYNC_ERROR, FULL, READ_ONLY, SLOW, STALLED, FROZEN, LIMITED };
 
 struct control {
-    _Atomic int64_t disk, disk_calls, clock_offset, drift_percent, drift_since, clock_calls;
+    _Atomic int64_t disk, disk_calls, clock_offset, drift_percent, drift_since, clock_calls, sync_millis, free_bytes;
 };
 
 static struct control no_faults;
@@ -67,8 +68,17 @@ static int is_affected(int fd) {
     return 1;
 }
 
+static void block_while(int64_t disk) {
+    while (control->disk == disk) {
+        usleep(50000);
+    }
+}
+
 static int write_fails(int fd) {
     int64_t disk = control->disk;
+    if (disk == FROZEN && is_affected(fd)) {
+        block_while(FROZEN);
+    }
     int error = disk == WRITE_ERROR ? EIO : disk == FULL ? ENOSPC : disk == READ_ONLY ? EROFS : 0;
     if (error == 0 || !is_affected(fd)) {
         return 0;
@@ -79,16 +89,18 @@ static int write_fails(int fd) {
 
 static int sync_fails(int fd) {
     int64_t disk = control->disk;
-    if ((disk != SYNC_ERROR && disk != SLOW && disk != STALLED) || !is_affected(fd)) {
+    if ((disk != SYNC_ERROR && disk != SLOW && disk != STALLED && disk != FROZEN) || !is_affected(fd)) {
         return 0;
     }
     if (disk == SYNC_ERROR) {
         errno = EIO;
         return 1;
     }
-    do {
-        usleep(200000);
-    } while (control->disk == STALLED);
+    if (disk == SLOW) {
+        usleep(control->sync_millis * 1000);
+    } else {
+        block_while(disk);
+    }
     return 0;
 }
 
@@ -119,6 +131,16 @@ int fsync(int fd) {
 int fdatasync(int fd) {
     NEXT(fdatasync)
     return sync_fails(fd) ? -1 : next(fd);
+}
+
+/* Limits every path, because a node asks only for the free space of its data folder. */
+int statvfs64(const char *restrict path, struct statvfs64 *restrict volume) {
+    NEXT(statvfs64)
+    int result = next(path, volume);
+    if (result == 0 && control->disk == LIMITED) {
+        volume->f_bfree = volume->f_bavail = control->free_bytes / volume->f_frsize;
+    }
+    return result;
 }
 
 /* Returns the nanoseconds by which the wall clock is wrong. */
