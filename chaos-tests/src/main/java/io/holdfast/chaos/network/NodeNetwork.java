@@ -57,6 +57,8 @@ public final class NodeNetwork implements AutoCloseable {
         addNamespace(router);
         SystemCommand.run("ip", "netns", "exec", router, "sh", "-c", ROUTER_SETTINGS);
         connect(0, "", name);
+        ip("addr add %s/32 dev %s".formatted(secondAddress(), name));
+        ip("-n %s route add %s via %s".formatted(router, secondAddress(), ownAddress()));
         for (int node = 1; node <= nodes; node++) {
             int ghost = nodes + node;
             addNamespace(namespace(node));
@@ -113,6 +115,11 @@ public final class NodeNetwork implements AutoCloseable {
     /** Returns the address at which nodes reach this process. */
     public String ownAddress() {
         return address(0);
+    }
+
+    /** Returns another address at which nodes reach this process. */
+    public String secondAddress() {
+        return subnet + 254;
     }
 
     /** Drops packets to a node: a tenth of them, or those above a low rate if the kernel has no netem. */

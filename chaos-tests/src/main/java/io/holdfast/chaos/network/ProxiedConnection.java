@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Pair of sockets between which a proxy copies bytes. */
 final class ProxiedConnection {
@@ -15,6 +16,8 @@ final class ProxiedConnection {
 
     /** True if the connection lost bytes or one of its ends. It forwards nothing from then on, not even its end. */
     private volatile boolean silent;
+
+    private final AtomicLong carried = new AtomicLong();
 
     ProxiedConnection(Socket caller) {
         this.caller = caller;
@@ -39,6 +42,7 @@ final class ProxiedConnection {
         try {
             InputStream in = from.getInputStream();
             for (int bytes = in.read(buffer); bytes >= 0; bytes = in.read(buffer)) {
+                carried.addAndGet(bytes);
                 if (!link.carry(caller, bytes)) {
                     silent = true;
                 } else if (!silent) {
@@ -54,6 +58,16 @@ final class ProxiedConnection {
             close(to, false);
             close(from, false);
         }
+    }
+
+    /** Returns the bytes that both ends have sent since the last call. */
+    long takeBytes() {
+        return carried.getAndSet(0);
+    }
+
+    /** Drops all further bytes. Both ends stay open. */
+    void silence() {
+        silent = true;
     }
 
     /** Resets the callee's end. The caller's end stays open and silent. */

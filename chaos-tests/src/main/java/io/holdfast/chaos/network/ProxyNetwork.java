@@ -1,20 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.network;
 
+import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterPorts;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Proxies for each directed pair of nodes, and from the clients to each node. One thread controls it. */
 public final class ProxyNetwork implements AutoCloseable {
@@ -22,36 +31,85 @@ public final class ProxyNetwork implements AutoCloseable {
     /** Name of the party that consists of all clients. */
     public static final String CLIENTS = "clients";
 
+    /** Name of the party that forwards the connections of clients to all nodes. */
+    public static final String BALANCER = "balancer";
+
     private record Route(String from, String to, TcpProxy proxy) {}
 
     private final String host;
     private final List<Route> routes = new ArrayList<>();
     private final Map<List<String>, Link> links = new HashMap<>();
-    private final Set<String> down = new HashSet<>();
+    private final Set<String> down = ConcurrentHashMap.newKeySet();
+    private final Map<String, Endpoint> clientPorts = new TreeMap<>();
+    private final Optional<HostsFile> names;
+    private @Nullable Endpoint balancer;
 
     /** @param host the address of this process that all nodes reach */
     public ProxyNetwork(String host) {
+        this(host, Optional.empty());
+    }
+
+    /** @param names the name service, if the nodes reach each other by host names */
+    public ProxyNetwork(String host, Optional<HostsFile> names) {
         this.host = host;
+        this.names = names;
     }
 
     /** Starts the proxies that lead to a node, and returns their addresses. */
     public AdvertisedAddresses advertise(ClusterConfig config, MemberConfig node) {
+        clientPorts.put(node.name(), node.client());
+        String name = names.map(file -> file.add(node.name())).orElse(host);
         Map<String, AdvertisedAddresses.Route> fromNodes = config.members().stream()
                 .map(MemberConfig::name)
                 .filter(other -> !other.equals(node.name()))
                 .collect(Collectors.toMap(
                         other -> other,
                         other -> new AdvertisedAddresses.Route(
-                                open(other, node.name(), node.client()), open(other, node.name(), node.raft()))));
-        return new AdvertisedAddresses(open(CLIENTS, node.name(), node.client()), node.raft(), node.http(), fromNodes);
+                                new Endpoint(
+                                        name,
+                                        open(other, node.name(), node::client).port()),
+                                new Endpoint(
+                                        name,
+                                        open(other, node.name(), node::raft).port()))));
+        return new AdvertisedAddresses(open(CLIENTS, node.name(), node::client), node.raft(), node.http(), fromNodes);
     }
 
     /** Starts a proxy, and returns its address. */
-    Endpoint open(String from, String to, Endpoint target) {
+    Endpoint open(String from, String to, Supplier<Endpoint> target) {
         Endpoint address = new Endpoint(host, ClusterPorts.next());
         TcpProxy proxy = new TcpProxy(address, target, link(from, to), link(to, from));
         proxy.listen(true);
         routes.add(new Route(from, to, proxy));
+        return address;
+    }
+
+    /** Returns an address that forwards connections to the running nodes in turn, past their advertised addresses. */
+    public Endpoint balancer() {
+        if (balancer == null) {
+            List<String> turns = new ArrayList<>(clientPorts.keySet());
+            balancer = open(CLIENTS, BALANCER, () -> {
+                int tries = turns.size();
+                do {
+                    Collections.rotate(turns, 1);
+                } while (down.contains(turns.get(0)) && --tries > 0);
+                return Objects.requireNonNull(clientPorts.get(turns.get(0)));
+            });
+        }
+        return balancer;
+    }
+
+    /**
+     * Gives the host name of a node another address, and returns that address. The old one, and all connections of
+     * other nodes to it, stay silent until the network is healed.
+     */
+    public String move(String node) throws IOException {
+        String address = names.orElseThrow().otherAddress(node);
+        for (Route route : routes) {
+            if (route.to().equals(node) && !route.from().equals(CLIENTS)) {
+                route.proxy().moveTo(address);
+            }
+        }
+        names.orElseThrow().publish(node, address);
         return address;
     }
 
@@ -70,7 +128,28 @@ public final class ProxyNetwork implements AutoCloseable {
     /** Resets the connections between a party and the others, and refuses new ones. Returns their number. */
     public int reset(String party, List<String> others) {
         between(party, others).forEach(proxy -> proxy.listen(false));
+        return cut(party, others);
+    }
+
+    /** Resets the connections between a party and the others, and accepts new ones. Returns their number. */
+    public int cut(String party, List<String> others) {
         return apply(party, others, ProxiedConnection::reset);
+    }
+
+    /**
+     * Observes the connections of clients to a node for some time, and silences the one with the most traffic. Neither
+     * of its ends receives an error. Returns the bytes that it carried in that time.
+     */
+    public long silenceBusiest(String node, int millis) {
+        apply(CLIENTS, List.of(node), ProxiedConnection::takeBytes);
+        Await.pause(millis);
+        NavigableMap<Long, ProxiedConnection> byBytes = new TreeMap<>();
+        apply(CLIENTS, List.of(node), connection -> byBytes.put(connection.takeBytes(), connection));
+        if (byBytes.isEmpty()) {
+            return 0;
+        }
+        byBytes.lastEntry().getValue().silence();
+        return byBytes.lastKey();
     }
 
     /**
@@ -117,9 +196,7 @@ public final class ProxyNetwork implements AutoCloseable {
         links.values().forEach(Link::heal);
         for (Route route : routes) {
             route.proxy().listen(!down.contains(route.to()));
-            route.proxy().connections().stream()
-                    .filter(ProxiedConnection::isSilent)
-                    .forEach(ProxiedConnection::reset);
+            route.proxy().endSilence();
         }
         takeAffectedBytes();
     }
@@ -129,6 +206,7 @@ public final class ProxyNetwork implements AutoCloseable {
         links.values().forEach(Link::heal);
         for (Route route : routes) {
             route.proxy().listen(false);
+            route.proxy().endSilence();
             route.proxy().connections().forEach(ProxiedConnection::reset);
         }
     }

@@ -10,21 +10,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards the connections of one party to one port of a node. One thread controls it. */
+/** Forwards the connections of one party to one port of a node, or to several nodes in turn. One thread controls it. */
 final class TcpProxy {
 
-    private final Endpoint address;
-    private final Endpoint target;
+    private final Supplier<Endpoint> target;
     private final Link forward;
     private final Link backward;
     private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
+    private Endpoint address;
     private @Nullable Listener listener;
+
+    /** Port at the previous address. Nothing accepts its connections, so their callers receive no answer. */
+    private @Nullable ServerSocket vacated;
 
     private record Listener(ServerSocket socket, CompletableFuture<Void> ended) {}
 
-    TcpProxy(Endpoint address, Endpoint target, Link forward, Link backward) {
+    /** @param target returns the target of the next connection; the thread that accepts connections calls it */
+    TcpProxy(Endpoint address, Supplier<Endpoint> target, Link forward, Link backward) {
         this.address = address;
         this.target = target;
         this.forward = forward;
@@ -35,9 +40,7 @@ final class TcpProxy {
     void listen(boolean isOpen) {
         try {
             if (isOpen && listener == null) {
-                ServerSocket socket = new ServerSocket();
-                socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(address.host(), address.port()));
+                ServerSocket socket = bind();
                 listener =
                         new Listener(socket, CompletableFuture.runAsync(() -> accept(socket), TcpProxy::startThread));
             } else if (!isOpen && listener != null) {
@@ -50,13 +53,43 @@ final class TcpProxy {
         }
     }
 
+    private ServerSocket bind() throws IOException {
+        ServerSocket socket = new ServerSocket();
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(address.host(), address.port()));
+        return socket;
+    }
+
+    /** Moves the port to another host. The old address and its connections stay silent until {@link #endSilence}. */
+    void moveTo(String host) throws IOException {
+        listen(false);
+        connections().forEach(ProxiedConnection::halfOpen);
+        vacated = bind();
+        address = new Endpoint(host, address.port());
+        listen(true);
+    }
+
+    /** Resets the silent connections, and closes the port at the previous address. */
+    void endSilence() {
+        connections().stream().filter(ProxiedConnection::isSilent).forEach(ProxiedConnection::reset);
+        try {
+            if (vacated != null) {
+                vacated.close();
+                vacated = null;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the proxy at " + address + " failed", e);
+        }
+    }
+
     private void accept(ServerSocket socket) {
         try {
             while (true) {
                 ProxiedConnection connection = new ProxiedConnection(socket.accept());
                 connections.removeIf(ProxiedConnection::isClosed);
                 connections.add(connection);
-                startThread(() -> connection.run(target, forward, backward));
+                Endpoint to = target.get();
+                startThread(() -> connection.run(to, forward, backward));
             }
         } catch (IOException e) {
             // The port was closed.

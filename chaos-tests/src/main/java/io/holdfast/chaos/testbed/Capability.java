@@ -9,6 +9,8 @@ public enum Capability {
     NODES,
     /** Proxies between all parties. */
     PROXIES,
+    /** Proxies that the nodes reach by host names. */
+    NAMES,
     /** Libraries that intercept the system calls of the nodes. */
     LIBRARIES,
     /** A network namespace for each node. */

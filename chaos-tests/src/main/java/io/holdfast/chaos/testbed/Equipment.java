@@ -6,6 +6,7 @@ import io.holdfast.chaos.cluster.PowerLoss;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.cluster.SystemCommand;
 import io.holdfast.chaos.cluster.SystemFaults;
+import io.holdfast.chaos.network.HostsFile;
 import io.holdfast.chaos.network.NodeNetwork;
 import io.holdfast.chaos.network.ProxyNetwork;
 import io.holdfast.server.raft.FileTrees;
@@ -27,6 +28,7 @@ public final class Equipment implements AutoCloseable {
     private Optional<PowerLoss> power = Optional.empty();
     private Optional<SystemFaults> system = Optional.empty();
     private Optional<NodeNetwork> namespaces = Optional.empty();
+    private Optional<HostsFile> names = Optional.empty();
 
     /** Prepares the capabilities for a cluster of that many nodes. */
     public Equipment(Set<Capability> needed, int nodes) throws IOException {
@@ -46,8 +48,13 @@ public final class Equipment implements AutoCloseable {
                 missing.put(Capability.NAMESPACES, "needs root, ip and tc (" + e.getMessage() + ")");
             }
         }
-        usesProxies = needed.contains(Capability.PROXIES);
-        network = new ProxyNetwork(namespaces.map(NodeNetwork::ownAddress).orElse("127.0.0.1"));
+        String own = namespaces.map(NodeNetwork::ownAddress).orElse("127.0.0.1");
+        if (needed.contains(Capability.NAMES)) {
+            String second = namespaces.map(NodeNetwork::secondAddress).orElse("127.0.0.2");
+            names = Optional.of(new HostsFile(folder.resolve("hosts"), own, second));
+        }
+        usesProxies = needed.contains(Capability.PROXIES) || names.isPresent();
+        network = new ProxyNetwork(own, names);
     }
 
     /** Returns the reason why a needed capability is missing; empty if it is available. */
@@ -70,6 +77,7 @@ public final class Equipment implements AutoCloseable {
         if (system.isPresent()) {
             plan = system().watching(power().watching(plan));
         }
+        plan = names.map(HostsFile::jvmOption).map(plan::withJvmOptions).orElse(plan);
         plan = overlay.map(plan::withClasses).orElse(plan);
         return usesProxies ? ProcessCluster.start(plan, network::advertise) : ProcessCluster.start(plan);
     }
