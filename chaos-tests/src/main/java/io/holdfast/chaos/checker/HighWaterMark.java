@@ -26,6 +26,11 @@ final class HighWaterMark {
 
     /** Returns the highest of the operations that ended before this one began. */
     Optional<Operation> before(Operation later) {
-        return Optional.ofNullable(byEnd.lowerEntry(later.start())).map(Map.Entry::getValue);
+        return before(later.start());
+    }
+
+    /** Returns the highest of the operations that ended before an instant. */
+    Optional<Operation> before(long nanos) {
+        return Optional.ofNullable(byEnd.lowerEntry(nanos)).map(Map.Entry::getValue);
     }
 }

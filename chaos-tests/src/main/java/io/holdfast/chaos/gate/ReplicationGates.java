@@ -46,6 +46,12 @@ final class ReplicationGates {
                     "isolate-leader",
                     Stream.concat(LOCAL_READS.stream(), LONG_LEASE.stream()).toList()),
             new RedGate(
+                    "age-ignores-backlog",
+                    "stale-age",
+                    "stale-read",
+                    "hung-follower-disk",
+                    inServer("raft/StalenessTracker.java", "if (report.committed() <= applied) {", "if (true) {")),
+            new RedGate(
                     "duplicate-applied",
                     "exactly-once",
                     "counter",
@@ -101,6 +107,15 @@ final class ReplicationGates {
                     "counter",
                     "power-loss-all",
                     inServer("raft/LogCheck.java", "scan.damage() != Damage.CORRUPT", "scan.damage() == Damage.NONE")),
+            new RedGate(
+                    "received-snapshot-not-synced",
+                    "liveness",
+                    "counter",
+                    "power-loss-installing",
+                    inServer(
+                            "raft/SnapshotInstallRecovery.java",
+                            "FileTrees.sync(attempt.resolve(SnapshotFolder.name(SnapshotFolder.checkLatestIn(attempt))));",
+                            "")),
             new RedGate(
                     "replica-diverges",
                     "replica",

@@ -29,6 +29,10 @@ class RulesTest {
             exactly-once | counter | 3-4 b add=2 | 1-2 a add info | 1-2 a add fail
             exactly-once | counter | 1-2 a add info; 3-4 b add=2 | 5-6 b add=3 | 5-6 b add=1
             fresh-read | counter | 1-9 a add=1; 2-3 b read=1 | 4-5 c read=1 | 4-5 c read=0
+            stale-age | stale-read | 1-2 a add=1; 3-4 a add=2 | 9-9 b stale(1,5500) note | 9-9 b stale(1,4500) note
+            stale-age | stale-read | 1-2 a add=1; 9-9 b stale(1,1) note | 3-10 a add=2 | 3-8 a add=2
+            stale-age | stale-read | 3-4 a add=2; 9-9 b stale(1,4500) note | 3-3 r run/leader:n1(2,5) note | 3-3 r run/leader:n1(2,3) note
+            stale-age | stale-read | 3-3 r run/leader:n1(2,5) note; 3-4 a add=2 | 20-20 b stale(1,15000) note | 20-20 b stale(1,1000) note
             mutual-exclusion | lock | 1-2 a acquire; 1-4 b acquire; 6-6 b held note | 3-3 a held note | 5-5 a held note
             mutual-exclusion | rlock | 1-2 a acquire=7,7 | 3-4 a reenter(7,1)=7 | 3-4 a reenter(7,1)=0
             lock-order | lock | 1-4 a acquire=7,5 | 1-6 b acquire=8,6 | 1-6 b acquire=8,4
@@ -72,6 +76,8 @@ class RulesTest {
             liveness | lock | 1-40 a acquire invoke | 10-20 r run/fault:kill(0) | 5-10 r run/fault:kill(0)
             session | lock | 1-2 a acquire | 10-10 a run/session:lost(1,10000,2000) note | 5-5 a run/session:lost(1,10000,2000) note
             session | lock | 1-2 a acquire; 5-5 a run/session:lost(1,10000,2000) note | 2-4 r run/fault:cut(1) | 2-4 r run/fault:kill(0)
+            session | lock | 1-2 a acquire; 12-12 a run/session:lost(1,10000,2000) note | 2-11 r run/harmless:x | 2-13 r run/harmless:x
+            error | queue | 2-5 r run/fault:low-disk(0) | 3-4 a ResourceExhaustedException fail | 6-7 a ResourceExhaustedException fail
             replica | lock | 1-1 a run/hash:abc(7) note | 1-1 b run/hash:abd(8) note | 1-1 b run/hash:abd(7) note
             error | lock | 1-2 a acquire | 3-4 a release info | 3-3 a run/error:release note
             """)
