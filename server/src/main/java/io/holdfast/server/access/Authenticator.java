@@ -191,7 +191,7 @@ public final class Authenticator implements AutoCloseable {
             throw wrong(WRONG_TOKEN);
         }
         audit.record(Policy.ROOT, address, "Authenticate", AuditEvent.Outcome.DONE, "with a recovery token");
-        return login(root, address, (now, same) -> false); // valid for one call, and for no session
+        return Login.forOneCall(root.getId(), root.getName(), address);
     }
 
     /** @param stillValid receives later rules, and the same user in them */

@@ -141,7 +141,7 @@ public final class CallGuard implements ServerInterceptor {
         return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(method) {
             @Override
             public void onHalfClose() {
-                Status status = login.isValid(policies.get())
+                Status status = login.isValidForItsCall(policies.get())
                         ? checkRight(login, call.getMethodDescriptor())
                         : Status.UNAUTHENTICATED.withDescription("The credentials of this call are no longer valid.");
                 if (status.isOk()) {
