@@ -6,7 +6,6 @@ import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.Welcome;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +33,13 @@ final class LeaderCandidates {
     /** Time for which unproven addresses wait after the end of a connection that may have led through a balancer. */
     private static final long HEAD_START_NANOS = Duration.ofMillis(250).toNanos();
 
+    /** Time after which a leader that accepted no connection is tried again, if no relay leads to it. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(4).toNanos();
+
     private final List<String> given;
     private final Set<String> reached = new LinkedHashSet<>();
-    /** Addresses that a node has reported as the leader's in this search, and that accepted no connection. */
-    private final Set<String> unreachable = new HashSet<>();
+    /** Addresses that a node has reported as the leader's in this search, and when they last accepted no connection. */
+    private final Map<String, Long> unreachable = new HashMap<>();
 
     private final Map<Route, Long> suspectUntil = new HashMap<>();
     private List<Member> learned = List.of();
@@ -88,7 +90,10 @@ final class LeaderCandidates {
         }
         Route direct = Route.direct(address);
         Route relayed = source.onTo(address);
-        if (!isProven(address) && (unreachable.contains(address) || (prefersRelays && relays))) {
+        boolean isRetryDue = now - unreachable.getOrDefault(address, now) >= RETRY_NANOS;
+        if (isRetryDue && (!relays || isSuspect(relayed, now))) {
+            hint = new Hint(direct, source); // the failure may have been temporary, and there is no other way
+        } else if (!isProven(address) && (unreachable.containsKey(address) || (prefersRelays && relays))) {
             // A proxy that ends TLS passes no relay on. The choice is random, because a fixed pattern of attempts could
             // match that of a round robin, and never reach the leader.
             if (!relays
@@ -98,7 +103,7 @@ final class LeaderCandidates {
             }
             hint = new Hint(relayed, source);
         } else {
-            boolean needsRelay = relays && unreachable.contains(address) && !isSuspect(relayed, now);
+            boolean needsRelay = relays && unreachable.containsKey(address) && !isSuspect(relayed, now);
             hint = new Hint(needsRelay ? relayed : direct, source);
         }
         return true;
@@ -130,7 +135,7 @@ final class LeaderCandidates {
             delayUnproven(now, now - attemptAt);
         }
         Route source = followed == null ? null : followed.source();
-        if (source != null && unreachable.add(route.address())) {
+        if (source != null && unreachable.put(route.address(), now) == null) {
             hint(Route.direct(source.entry())); // if it still reports that leader, it can relay the connection
         }
     }
@@ -146,7 +151,7 @@ final class LeaderCandidates {
         learn(accepted.getMembersList());
         reached(route);
         boolean isOutside = learned.stream().noneMatch(member -> reached.contains(member.getAddress()));
-        prefersRelays = isOutside && (prefersRelays || (route.isRelayed() && unreachable.contains(route.address())));
+        prefersRelays = isOutside && (prefersRelays || (route.isRelayed() && unreachable.containsKey(route.address())));
         welcome = accepted;
         session = route;
         suspectUntil.remove(route);

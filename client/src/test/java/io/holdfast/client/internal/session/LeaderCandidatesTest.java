@@ -141,6 +141,33 @@ class LeaderCandidatesTest {
     }
 
     @Test
+    void withoutRelays_aLeaderThatFailedOnce_isTriedAgain_butRarely() {
+        askFollower("n3:1", false);
+        for (int retry = 0; retry < 3; retry++) {
+            assertThat(fail(SILENT)).isEqualTo(direct("n3:1"));
+            int reports = 1;
+            while (reports < 100 && !askFollower("n3:1", false)) {
+                now += SILENT / 2;
+                reports++;
+            }
+            assertThat(reports).isBetween(10, 20);
+        }
+    }
+
+    @Test
+    void failingRelay_doesNotReplaceTheDirectRouteForEver() {
+        askFollower("n3:1", true);
+        fail(SILENT);
+        now += 10 * SILENT;
+        askFollower("n3:1", true);
+        assertThat(fail(SILENT)).isEqualTo(new Route("n3:1", "lb:1"));
+
+        outside.reported("n3:1", BALANCER, true, now);
+
+        assertThat(outside.next(now)).isEqualTo(direct("n3:1"));
+    }
+
+    @Test
     void silentAddresses_getAtMostHalfOfTheTime() {
         outside.learn(MEMBERS);
         long wasted = 0;
