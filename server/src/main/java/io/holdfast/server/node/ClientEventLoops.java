@@ -178,7 +178,6 @@ final class ClientEventLoops implements AutoCloseable {
     /** Stops the threads without a grace period. */
     @Override
     public void close() {
-        relays.close();
         Future<?> unused = accepting.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         unused = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }

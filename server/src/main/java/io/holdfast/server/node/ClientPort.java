@@ -9,6 +9,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.holdfast.server.admin.CallGuard;
 import io.holdfast.server.admin.NodeSecurity;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.ClientConnections;
 import io.holdfast.server.gateway.ClusterDirectory;
@@ -63,7 +64,7 @@ final class ClientPort implements AutoCloseable {
                 sockets,
                 metrics,
                 connections,
-                new Relays(config, directory::members, sockets, metrics),
+                new Relays(config, directory::members, HostAddresses.SYSTEM, sockets, metrics),
                 security.tls().client());
     }
 

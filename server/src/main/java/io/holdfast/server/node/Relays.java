@@ -10,10 +10,10 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.holdfast.protocol.v1.Member;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.ClientConnection;
@@ -21,12 +21,8 @@ import io.holdfast.server.metrics.LimitMetrics;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -39,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // listeners handle the results
-final class Relays implements AutoCloseable {
+final class Relays {
     static final String LIMIT = "relays";
 
     /** Maximum time for the look-up of a member and the connection to it. */
@@ -47,25 +43,25 @@ final class Relays implements AutoCloseable {
 
     private final NodeConfig config;
     private final Supplier<List<Member>> members;
+    private final HostAddresses names;
     private final LimitMetrics metrics;
     private final int limit;
     private final AtomicInteger open = new AtomicInteger();
 
-    /** Threads for look-ups, which block. Callers share the look-up of a name, so there is at most one for a member. */
-    private final ExecutorService threads;
-
-    private final Map<String, CompletableFuture<InetSocketAddress>> lookUps = new ConcurrentHashMap<>();
-
     /** @param connections maximum number of sockets of the client port */
-    Relays(NodeConfig config, Supplier<List<Member>> members, int connections, LimitMetrics metrics) {
+    Relays(
+            NodeConfig config,
+            Supplier<List<Member>> members,
+            HostAddresses names,
+            int connections,
+            LimitMetrics metrics) {
         this.config = config;
         this.members = members;
+        this.names = names;
         this.metrics = metrics;
         // A member counts all relays for the address of this node, which needs connections for itself too.
         int perAddress = config.security().quotas().connectionsPerAddress();
         this.limit = (perAddress == 0 ? connections : Math.min(connections, perAddress)) / 2;
-        this.threads = Executors.newCachedThreadPool(
-                new DefaultThreadFactory("relay-names-" + config.self().name(), true));
         metrics.watch(LIMIT, limit, open, AtomicInteger::get);
     }
 
@@ -115,18 +111,14 @@ final class Relays implements AutoCloseable {
     }
 
     private CompletableFuture<InetSocketAddress> lookUp(Endpoint target) {
-        lookUps.values().removeIf(CompletableFuture::isDone);
-        return lookUps.computeIfAbsent(
-                        target.toString(),
-                        key -> CompletableFuture.supplyAsync(
-                                () -> new InetSocketAddress(target.host(), target.port()), threads))
-                .copy()
+        return names.of(target.host())
+                .thenApply(found -> new InetSocketAddress(found.get(0), target.port()))
                 .orTimeout(CONNECT_SECONDS, TimeUnit.SECONDS);
     }
 
     private void connect(Channel client, String node, @Nullable InetSocketAddress target) {
         String failed = "502 " + config.self().name() + " cannot reach " + node;
-        if (target == null || target.isUnresolved() || !client.isActive()) {
+        if (target == null || !client.isActive()) {
             refuse(client, failed + ": its name is not resolved");
             return;
         }
@@ -181,10 +173,5 @@ final class Relays implements AutoCloseable {
 
     private static ChannelFuture answer(Channel client, String head) {
         return client.writeAndFlush(Unpooled.copiedBuffer("HTTP/1.1 " + head + "\r\n\r\n", StandardCharsets.US_ASCII));
-    }
-
-    @Override
-    public void close() {
-        threads.shutdownNow();
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.holdfast.protocol.v1.Member;
+import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.fixture.Configs;
@@ -19,13 +20,17 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +43,9 @@ class RelaysTest {
 
     private final NodeConfig config = Configs.of("relays", Path.of("unused"), 3).node("n1");
     private final List<Socket> sockets = new ArrayList<>();
+    private final Semaphore failedLookUps = new Semaphore(0);
+    private final AtomicBoolean namesFail = new AtomicBoolean();
+    private final HostAddresses names = new HostAddresses(this::resolve, Duration.ofMillis(10));
     private ServerSocket member;
     private ClientEventLoops loops;
     private Server server;
@@ -46,14 +54,15 @@ class RelaysTest {
     void open() throws IOException {
         member = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         LimitMetrics metrics = new LimitMetrics(new SimpleMeterRegistry());
-        List<Member> members =
-                List.of(Member.newBuilder().setNode("n2").setAddress(n2()).build());
+        List<Member> members = List.of(
+                Member.newBuilder().setNode("n2").setAddress(n2()).build(),
+                Member.newBuilder().setNode("n4").setAddress(n4()).build());
         loops = new ClientEventLoops(
                 "n1",
                 100,
                 metrics,
                 new ClientConnections(SecurityConfig.Quotas.NONE, new ConnectionReserve(100, 0), metrics, () -> false),
-                new Relays(config, () -> members, SOCKETS, metrics),
+                new Relays(config, () -> members, names, SOCKETS, metrics),
                 Optional.empty());
         server = loops.use(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .build()
@@ -72,6 +81,19 @@ class RelaysTest {
 
     private String n2() {
         return "127.0.0.1:" + member.getLocalPort();
+    }
+
+    /** Returns the address of a further member, which has a host name and the same socket. */
+    private String n4() {
+        return "n4.invalid:" + member.getLocalPort();
+    }
+
+    private InetAddress[] resolve(String host) throws UnknownHostException {
+        if (namesFail.get()) {
+            failedLookUps.release();
+            throw new UnknownHostException(host);
+        }
+        return new InetAddress[] {InetAddress.getLoopbackAddress()};
     }
 
     private String address(String node) {
@@ -132,6 +154,21 @@ class RelaysTest {
     @Test
     void memberThatIsDown_isNamed() throws IOException {
         assertThat(answer(send(request(address("n3"))))).startsWith("HTTP/1.1 502 n1 cannot reach n3");
+    }
+
+    @Test
+    void member_isReachedAtItsLastAddress_whileTheNameServiceFails() throws Exception {
+        HostAddresses.Listener listener = found -> {};
+        names.watch("n4.invalid", listener);
+        try {
+            names.await("n4.invalid", 30_000);
+            namesFail.set(true);
+            failedLookUps.acquire(2);
+
+            assertThat(answer(send(request(n4())))).startsWith("HTTP/1.1 200");
+        } finally {
+            names.unwatch(listener);
+        }
     }
 
     @Test
