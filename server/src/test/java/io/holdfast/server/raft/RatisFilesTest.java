@@ -176,7 +176,7 @@ class RatisFilesTest extends RatisTests {
 
             assertThat(registry.get("holdfast.log.fsync").timer().count()).isPositive();
 
-            holdSync();
+            CompletableFuture<?> sync = holdSync();
             CompletableFuture<?> unused = group.server.appendEntriesAsync(
                     group.entries(group.last(), 1, 1).build());
             group.machine.await("flush");
@@ -184,6 +184,7 @@ class RatisFilesTest extends RatisTests {
                     "the write counts as waiting",
                     PATIENCE,
                     () -> waits.of(DiskWaits.Part.LOG).waitingNanos() > 0);
+            assertThat(sync).isNotDone();
         } finally {
             RatisMetrics.detach(member);
         }
