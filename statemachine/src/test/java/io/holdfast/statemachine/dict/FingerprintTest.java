@@ -3,6 +3,8 @@ package io.holdfast.statemachine.dict;
 
 import static io.holdfast.statemachine.TestValues.integer;
 import static io.holdfast.statemachine.TestValues.value;
+import static io.holdfast.statemachine.UsageScripts.setQuota;
+import static io.holdfast.statemachine.UsageScripts.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -136,6 +138,29 @@ class FingerprintTest {
 
             assertThat(rows()).as("%s", removal).isZero();
         }
+    }
+
+    @Test
+    void aboveAQuota_keyWithAFingerprint_isOverwrittenAndRemoved() {
+        long empty = usage(script, "D").getBytes();
+        call(DictDsl.put(dict, value("[3]"), ONE));
+        call(DictDsl.put(dict, ONE, ONE));
+        setQuota(script, "prefix: 'D' bytes: 0");
+        script.finish();
+
+        assertThat(call(DictDsl.put(dict, marked("[4]", 'c'), ONE)).getRefused().getBound())
+                .isEqualTo("quota");
+        for (Command.Builder command : List.of(
+                DictDsl.put(dict, ONE, REORDERED),
+                DictDsl.put(dict, REORDERED, ONE),
+                DictDsl.put(dict, marked("[3]", 'b'), REORDERED),
+                DictDsl.remove(dict, REORDERED),
+                DictDsl.remove(dict, marked("[3]", 'b')))) {
+            assertThat(call(command).getDone().getDict().getDone())
+                    .as("%s", command)
+                    .isTrue();
+        }
+        assertThat(usage(script, "D").getBytes()).isEqualTo(empty);
     }
 
     @Test
