@@ -52,8 +52,12 @@ record BeanShape(List<Property> properties, boolean hasOthers) {
     private static BeanShape of(JsonMapper mapper, JavaType type, BeanSerializerBase serializer) {
         BeanDescription reading = mapper.getDeserializationConfig().introspect(type);
         Set<String> readable = new HashSet<>();
+        Set<String> computed = new HashSet<>();
         for (BeanPropertyDefinition property : reading.findProperties()) {
             readable.add(property.getName());
+            if (!property.couldDeserialize()) {
+                computed.add(property.getName());
+            }
         }
         Set<String> excluded = new HashSet<>(reading.getIgnoredPropertyNames());
         excluded.addAll(mapper.getDeserializationConfig()
@@ -73,6 +77,9 @@ record BeanShape(List<Property> properties, boolean hasOthers) {
                 || !readable.isEmpty()
                 || reading.findAnySetterAccessor() != null
                 || hasTransientField(type.getRawClass());
+        if (hasOthers) { // a getter may compute its result from a part that does not return
+            properties.removeIf(property -> computed.contains(property.name()));
+        }
         return new BeanShape(List.copyOf(properties), hasOthers);
     }
 

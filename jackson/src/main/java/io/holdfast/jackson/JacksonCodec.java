@@ -36,6 +36,7 @@ import io.holdfast.client.codec.StandardCodec;
  *   <li>Places that are declared as Object, {@code ?}, a raw collection or JsonNode return the general types of JSON,
  *       such as an Integer for a small Long, and a Map for an object.
  *   <li>Transient fields, and properties that an annotation excludes, do not return.
+ *   <li>An object whose fields all return equal may be unequal, such as an entity without an id.
  * </ul>
  *
  * <p><b>Security.</b> The content never selects a class, because there is no default typing. The only exception are

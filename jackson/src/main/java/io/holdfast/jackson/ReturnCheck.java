@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -168,18 +170,43 @@ final class ReturnCheck {
                 : mapper.constructType(value.getClass());
         BeanShape shape = shapes.computeIfAbsent(type, each -> BeanShape.of(mapper, each));
         boolean mustBeEqual = place.mustBeEqual() && definesEquals(value);
-        boolean lacksArguments = place.isVariable() || type.getBindings().isEmpty();
         boolean isExplained = shape.hasOthers();
         for (BeanShape.Property property : shape.properties()) {
             AnnotatedMember accessor = property.accessor();
             Object part = accessor.getValue(value);
             Object readPart = accessor.getValue(read);
             isExplained |= !Objects.equals(part, readPart);
-            boolean isVariable = lacksArguments && property.hasVariable();
+            boolean isVariable = (place.isVariable() || lacksArguments(type, accessor)) && property.hasVariable();
             String path = place.path() + "." + property.name();
             compare(new Place(path, accessor.getType(), isVariable, mustBeEqual), part, readPart);
         }
-        refuseIf(mustBeEqual && !isExplained, place, value, read);
+        refuseIf(mustBeEqual && !isExplained && !haveEqualFields(value, read), place, value, read);
+    }
+
+    /** Returns whether a type leaves the variables of a property open. A subclass may bind those that it inherits. */
+    private static boolean lacksArguments(JavaType type, AnnotatedMember accessor) {
+        if (type.getRawClass().getTypeParameters().length > 0) {
+            return type.getBindings().isEmpty();
+        }
+        JavaType declaring = type.findSuperType(accessor.getDeclaringClass());
+        return declaring == null || declaring.getBindings().isEmpty();
+    }
+
+    /** Returns whether nothing has changed. An entity that has no id yet is often equal only to itself. */
+    private static boolean haveEqualFields(Object value, Object read) {
+        try {
+            for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())
+                            && !(field.trySetAccessible() && Objects.deepEquals(field.get(value), field.get(read)))) {
+                        return false;
+                    }
+                }
+            }
+            return true;
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("The field was made accessible", e);
+        }
     }
 
     private static boolean definesEquals(Object value) {

@@ -204,8 +204,38 @@ class JacksonPropertiesTest {
         public @Nullable Ring next;
     }
 
+    record Account(String user, @JsonIgnore @Nullable String password) {
+        public boolean isSecured() {
+            return password != null;
+        }
+    }
+
+    /** A class that is equal only to itself until it has an id. */
+    public static final class Entity {
+        public @Nullable Long id;
+        public String name = "new";
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other == this || (other instanceof Entity that && id != null && id.equals(that.id));
+        }
+
+        @Override
+        public int hashCode() {
+            return 1;
+        }
+    }
+
+    public static class Response<T> {
+        public @Nullable T body;
+    }
+
+    public static final class Report extends Response<Map<String, Object>> {}
+
     @Test
     void valuesThatDoNotAskToReturnEqual_areAccepted() {
+        Report report = new Report();
+        report.body = Map.of("count", 1L);
         Ring ring = new Ring();
         ring.next = ring;
         for (Object value : List.of(
@@ -214,6 +244,9 @@ class JacksonPropertiesTest {
                 new Loose(1L, Map.of("k", Set.of(1L)), new Box<>(1L), JsonNodeFactory.instance.numberNode(1L)),
                 new Login("ann", "secret"),
                 new Cached("ann", "cache"),
+                new Account("ann", "secret"),
+                new Entity(),
+                report,
                 ring)) {
             for (Codec<Object> codec : codecs(value.getClass())) {
                 assertThat(codec.decode(codec.encode(value))).hasSameClassAs(value);
