@@ -11,6 +11,8 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  * object, count only while their {@link Bases} hold.
  */
 public record ObjectRights(Policy policy, View view, Caller caller) {
-    /** Maximum number of containers that an object records. */
-    private static final int CONTAINERS = 8;
+    /** Number of the latest containers that an object records besides its first one. */
+    private static final int LATEST = 7;
+
+    /** Maximum number of containers that an object records, with the earlier ones of further users. */
+    private static final int CONTAINERS = 16;
 
     /** Returns the name that decides the rights to an object; empty if it never had one. */
     public static String nameOf(ObjectRow row) {
@@ -48,17 +53,37 @@ public record ObjectRights(Policy policy, View view, Caller caller) {
             if (containers.isEmpty() && !mayManage.getAsBoolean()) {
                 containers.add(0L);
             }
-            if (containers.size() == CONTAINERS) {
-                containers.remove(1);
-            }
             containers.add(container);
         }
-        List<Share> others = row.getSharesList().stream()
-                .filter(share -> share.getContainer() != container && containers.contains(share.getContainer()))
-                .toList();
-        row.clearContainers().addAllContainers(containers).clearShares().addAllShares(others);
+        List<Share> shares = new ArrayList<>(row.getSharesList());
+        shares.removeIf(share -> share.getContainer() == container);
         if (!bases.isEmpty()) {
-            row.addShares(Share.newBuilder().setContainer(container).addAllBases(bases));
+            shares.add(Share.newBuilder()
+                    .setContainer(container)
+                    .addAllBases(bases)
+                    .build());
+        }
+        displace(containers, shares);
+        shares.removeIf(share -> !containers.contains(share.getContainer()));
+        row.clearContainers().addAllContainers(containers).clearShares().addAllShares(shares);
+    }
+
+    /**
+     * Removes earlier containers. The latest one of each user stays, so that the copies of one user do not take the
+     * object from another. Containers without bases, such as all of earlier versions, count as those of one user.
+     */
+    private static void displace(List<Long> containers, List<Share> shares) {
+        Set<Long> users = new TreeSet<>();
+        int kept = 0;
+        for (int i = containers.size() - 1; i > 0; i--) {
+            List<Basis> bases = Bases.ofContainer(shares, containers.get(i));
+            boolean isLatestOfUser =
+                    users.add(bases.isEmpty() ? 0 : bases.get(0).getUser());
+            if (kept < LATEST || (isLatestOfUser && kept < CONTAINERS - 1)) {
+                kept++;
+            } else {
+                containers.remove(i);
+            }
         }
     }
 

@@ -127,6 +127,22 @@ class RevocationTest {
     }
 
     @Test
+    void copiesOfOneUser_displaceItsOwn_butNotTheLatestOfAnother() {
+        begin();
+        root.add("w", "read a/D0");
+        run("b create X dict", "b dict.put b/D 1 @X", "a dict.put a/D 1 @X", "c dict.put c/D 1 @X");
+        root.add("r", "read c/D");
+        run("a open a/D0 dict", "a dict.put a/D0 1 @X");
+        assertThat(users("X")).contains("w");
+        for (int i = 1; i <= 20; i++) {
+            run("a open a/D" + i + " dict", "a dict.put a/D" + i + " 1 @X");
+        }
+
+        assertThat(may("r", Right.RIGHT_READ, "X")).isTrue();
+        assertThat(users("X")).doesNotContain("w");
+    }
+
+    @Test
     void waitsForACopy_end_andSoDoesAConditionOverIt() {
         begin();
         run("b create L lock", "b dict.put b/D 1 @L", "a open a/C condition L", "b lock.acquire L", "a lock.acquire L");
