@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
  * The result of a stale read, which any node answers from its own state.
  *
  * @param value the result, as the linearizable method returns it
- * @param age upper bound on the staleness of the value: the node had applied everything that its leader had committed
+ * @param age upper bound on the staleness of the value: the node had applied everything that the cluster had confirmed
  *     that long ago. The age stays small while the node keeps up, even if nothing is written. It grows if the node is
- *     partitioned from the others or applies too slowly. A follower of a deposed leader underestimates its staleness
- *     for a few seconds, until it learns of the new leader
+ *     partitioned from the majority or applies too slowly
  * @param appliedIndex the log index of the state that was read. It never decreases on the same node
  */
 @SuppressWarnings("deprecation") // programs that use the former type still compile

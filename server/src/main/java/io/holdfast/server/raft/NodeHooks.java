@@ -10,7 +10,9 @@ import io.holdfast.server.transport.TransportHooks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -156,8 +158,13 @@ record NodeHooks(
     }
 
     @Override
-    public void leaderReported(long term, long committed, long nanos) {
-        reports.leaderReported(term, committed, nanos);
+    public void leaderReported(long term, long committed, long nanos, long confirmedAt) {
+        reports.leaderReported(term, committed, nanos, confirmedAt);
+    }
+
+    @Override
+    public OptionalLong majorityAt(long term, List<RaftPeerId> others, long nowNanos) {
+        return reports.majorityAt(term, others, nowNanos);
     }
 
     @Override

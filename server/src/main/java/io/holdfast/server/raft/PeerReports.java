@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.server.raft.StalenessTracker.LeaderReport;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -14,30 +15,35 @@ import org.jspecify.annotations.Nullable;
  * message renews them, also a late one, a chunk of a snapshot, or a request for a vote. Safe for any thread.
  */
 final class PeerReports {
-    private final AtomicReference<@Nullable Report> leader = new AtomicReference<>();
+    private final AtomicReference<@Nullable LeaderReport> leader = new AtomicReference<>();
     private final Map<RaftPeerId, Report> followers = new ConcurrentHashMap<>();
 
-    /** Term and commit index of a node at some time from {@code nanos} on. */
-    private record Report(long term, long committed, long nanos) {
-        Report later(@Nullable Report other) {
-            return other == null || term > other.term || (term == other.term && nanos - other.nanos > 0) ? this : other;
+    /** Term of a follower at some time from {@code nanos} on. */
+    private record Report(long term, long nanos) {
+        Report later(Report other) {
+            return isAfter(other.term, other.nanos) ? this : other;
+        }
+
+        boolean isAfter(long otherTerm, long otherNanos) {
+            return term > otherTerm || (term == otherTerm && nanos - otherNanos > 0);
         }
     }
 
-    void leaderReported(long term, long committed, long nanos) {
-        leader.updateAndGet(new Report(term, committed, nanos)::later);
+    void leaderReported(long term, long committed, long nanos, long confirmedAt) {
+        Report sent = new Report(term, nanos);
+        LeaderReport report = new LeaderReport(term, nanos, committed, confirmedAt);
+        leader.updateAndGet(last -> last == null || sent.isAfter(last.term(), last.at()) ? report : last);
     }
 
     void followerReported(RaftPeerId follower, long term, long nanos) {
-        followers.merge(follower, new Report(term, 0, nanos), Report::later);
+        followers.merge(follower, new Report(term, nanos), Report::later);
     }
 
     /** Returns the latest report of the leader of a term; null if there is none. */
-    StalenessTracker.@Nullable LeaderReport ofLeader(long term) {
-        Report report = leader.get();
-        return report == null || report.term() != term
-                ? null
-                : new StalenessTracker.LeaderReport(report.nanos(), report.committed());
+    @Nullable
+    LeaderReport ofLeader(long term) {
+        LeaderReport report = leader.get();
+        return report == null || report.term() != term ? null : report;
     }
 
     /**

@@ -324,7 +324,7 @@ public final class RaftNode implements AutoCloseable {
                 .filter(peer -> !peer.equals(id()))
                 .toList();
         OptionalLong at = reports.majorityAt(term, others, now);
-        return at.isPresent() ? new StalenessTracker.LeaderReport(at.getAsLong(), 0) : null;
+        return at.isPresent() ? new StalenessTracker.LeaderReport(term, at.getAsLong(), 0, at.getAsLong()) : null;
     }
 
     public SinceSnapshot sinceSnapshot() {

@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
  * report. The tracker keeps one report until its index is reached. So a node that is always slightly behind has a small
  * staleness, and a node that applies an old log has a large one.
  *
- * <p>A follower of a deposed leader underestimates its staleness. This requires that both are cut off from the majority
- * together, so it can happen only with five or more members. Safe for any thread.
+ * <p>A deposed leader misses the entries of its successor. So a report counts only up to the time at which a majority
+ * last confirmed its leader, which a later report of the same term can advance. Safe for any thread.
  */
 final class StalenessTracker {
     private final LongSupplier nanoTime;
-    private @Nullable Mark awaited;
+    private @Nullable LeaderReport awaited;
+    private @Nullable LeaderReport reached;
     private @Nullable Long freshAt;
 
     /**
      * Report of the leader about its commit index.
      *
+     * @param term the term of the leader
      * @param at a time at which the leader had committed no later entry, in nanoseconds
      * @param committed the commit index in the report
+     * @param confirmedAt a time at which no later leader existed, in nanoseconds
      */
-    record LeaderReport(long at, long committed) {}
-
-    /** Index that this node must apply so that its state is at least as new as that instant. */
-    private record Mark(long at, long index) {}
+    record LeaderReport(long term, long at, long committed, long confirmedAt) {}
 
     StalenessTracker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -42,21 +42,30 @@ final class StalenessTracker {
      * @param applied the index that this node has applied; it must be read after the report
      */
     synchronized void update(@Nullable LeaderReport report, long applied) {
-        if (awaited != null && awaited.index() <= applied) {
-            freshAt(awaited.at());
+        if (awaited != null && awaited.committed() <= applied) {
+            reach(awaited);
             awaited = null;
         }
         if (report == null) {
             return;
         }
         if (report.committed() <= applied) {
-            freshAt(report.at());
+            reach(report);
         } else if (awaited == null) {
-            awaited = new Mark(report.at(), report.committed());
+            awaited = report;
+        }
+        if (reached != null && reached.term() == report.term()) {
+            freshAt(reached.at(), report.confirmedAt());
         }
     }
 
-    private void freshAt(long nanos) {
+    private void reach(LeaderReport report) {
+        reached = report;
+        freshAt(report.at(), report.confirmedAt());
+    }
+
+    private void freshAt(long reportedAt, long confirmedAt) {
+        long nanos = reportedAt - confirmedAt < 0 ? reportedAt : confirmedAt;
         if (freshAt == null || nanos - freshAt > 0) {
             freshAt = nanos;
         }

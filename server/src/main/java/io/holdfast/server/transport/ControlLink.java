@@ -115,10 +115,7 @@ final class ControlLink {
 
     /** Sends a heartbeat that refers to no entry, and therefore commits none. */
     private void heartbeat() throws IOException {
-        AppendEntriesRequestProto request = replicator
-                .getLeaderState()
-                .newAppendEntriesRequestProto(replicator.getFollower(), List.of(), null, link.sinceReplyNanos())
-                .toBuilder()
+        AppendEntriesRequestProto request = replicator.newRequest(link, List.of(), null).toBuilder()
                 .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
                 .build();
         long began = System.nanoTime();

@@ -137,7 +137,8 @@ final class PeerRequests implements PeerServer.Handler {
      *
      * <p>The time of its arrival does not serve, because a request may wait in the network, or until this process
      * continues. So the call id has the nanoseconds from the previous reply on the connection until the leader created
-     * the request. Leaders of earlier releases send 0.
+     * the request. The timeout has the result of {@link Replicator#unconfirmedNanos}. Leaders of earlier releases
+     * send 0 in both.
      */
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request, OptionalLong repliedAt)
             throws IOException {
@@ -145,13 +146,15 @@ final class PeerRequests implements PeerServer.Handler {
         RaftRpcRequestProto header = request.getServerRequest();
         RaftServer.Division receiver = receiver(header);
         CompletableFuture<AppendEntriesReplyProto> reply = append(request, receiver.getRaftLog());
+        long unconfirmed = header.getTimeoutMs();
         if (repliedAt.isPresent()
+                && unconfirmed != Replicator.NEVER_CONFIRMED
                 && request.getLeaderTerm() == receiver.getInfo().getCurrentTerm()) {
             long delay = header.getCallId() == 0 ? 0 : arrivedAt - repliedAt.getAsLong() - header.getCallId();
+            long at = arrivedAt - Math.max(0, delay);
             for (CommitInfoProto info : request.getCommitInfosList()) {
                 if (info.getServer().getId().equals(header.getRequestorId())) {
-                    hooks.leaderReported(
-                            request.getLeaderTerm(), info.getCommitIndex(), arrivedAt - Math.max(0, delay));
+                    hooks.leaderReported(request.getLeaderTerm(), info.getCommitIndex(), at, at - unconfirmed);
                 }
             }
         }

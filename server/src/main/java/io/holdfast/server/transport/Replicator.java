@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -37,6 +40,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Replicator extends LogAppenderBase {
     private static final Logger EVENTS = LoggerFactory.getLogger(Replicator.class);
+
+    /** Result of {@link #unconfirmedNanos} until a majority has replied in this term. */
+    static final long NEVER_CONFIRMED = -1;
 
     /** Size after which a request takes no further entry. */
     private static final int REQUEST_BYTES = 1 << 20;
@@ -159,10 +165,10 @@ final class Replicator extends LogAppenderBase {
     private boolean append(long next, @Nullable TermIndex previous) throws IOException {
         FollowerInfo follower = getFollower();
         List<LogEntryProto> entries = entriesFrom(next);
-        AppendEntriesRequestProto request =
-                getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, link.sinceReplyNanos());
+        AppendEntriesRequestProto request = newRequest(link, entries, previous);
         long began = System.nanoTime();
-        heartbeatAt = began + heartbeatNanos;
+        // A confirmation waits for two heartbeats: one that fetches it, and one that passes it on.
+        heartbeatAt = began + (request.getServerRequest().getTimeoutMs() == 0 ? heartbeatNanos : heartbeatNanos / 2);
         follower.updateLastRpcSendTime(entries.isEmpty());
         AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
                 link.call(FrameType.APPEND, request, timeoutMillis + request.getSerializedSize() / BYTES_PER_MILLI));
@@ -186,6 +192,35 @@ final class Replicator extends LogAppenderBase {
             case NOT_LEADER, UNRECOGNIZED -> onFollowerTerm(reply.getTerm());
         }
         return false;
+    }
+
+    /** Returns a request with the times that {@link PeerRequests} needs. The thread of that link calls this method. */
+    AppendEntriesRequestProto newRequest(PeerLink via, List<LogEntryProto> entries, @Nullable TermIndex previous) {
+        AppendEntriesRequestProto request =
+                getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, via.sinceReplyNanos());
+        long unconfirmed = unconfirmedNanos(); // must be read last: the follower subtracts it from the other time
+        return unconfirmed == 0
+                ? request
+                : request.toBuilder()
+                        .setServerRequest(request.getServerRequest().toBuilder().setTimeoutMs(unconfirmed))
+                        .build();
+    }
+
+    /**
+     * Returns the nanoseconds since a majority confirmed this leader. Returns 0 only if the leader and this follower
+     * are a majority, so that the follower's own term confirms the leader.
+     */
+    private long unconfirmedNanos() {
+        List<RaftPeerId> others = getServer().getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .filter(voter -> !voter.equals(getServer().getId()))
+                .toList();
+        if (others.size() <= 2 && others.contains(getFollowerId())) {
+            return 0;
+        }
+        long now = System.nanoTime();
+        OptionalLong at = hooks.majorityAt(term, others, now);
+        return at.isPresent() ? Math.max(1, now - at.getAsLong()) : NEVER_CONFIRMED;
     }
 
     /** Notes a reply of the follower. It shows the follower's term only for the time at which its request was sent. */
@@ -225,8 +260,7 @@ final class Replicator extends LogAppenderBase {
 
     /** Sends a request without entries. */
     private AppendEntriesReplyProto probe(TermIndex previous) throws IOException {
-        AppendEntriesRequestProto request = getLeaderState()
-                .newAppendEntriesRequestProto(getFollower(), List.of(), previous, link.sinceReplyNanos());
+        AppendEntriesRequestProto request = newRequest(link, List.of(), previous);
         return AppendEntriesReplyProto.parseFrom(link.call(FrameType.APPEND, request, timeoutMillis));
     }
 

@@ -4,7 +4,9 @@ package io.holdfast.server.transport;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -61,8 +63,19 @@ public interface TransportHooks {
     /** Throws if this node must not accept these entries from the leader. It may wait before that. */
     default void beforeEntries(int entries, int bytes) throws IOException {}
 
-    /** Reports that the leader of a term had this commit index at a {@link System#nanoTime} of this node, or later. */
-    void leaderReported(long term, long committed, long nanos);
+    /**
+     * Reports that the leader of a term had this commit index at a {@link System#nanoTime} of this node, or later.
+     *
+     * @param confirmedAt a time of the same clock at which no later leader existed
+     */
+    void leaderReported(long term, long committed, long nanos, long confirmedAt);
+
+    /**
+     * Returns the latest {@link System#nanoTime} at which a majority was in the term of this leader; empty if none.
+     *
+     * @param others all voters but this node
+     */
+    OptionalLong majorityAt(long term, List<RaftPeerId> others, long nowNanos);
 
     /** Reports that a follower was in a term at a {@link System#nanoTime} of this node, or later. */
     void followerReported(RaftPeerId follower, long term, long nanos);

@@ -16,11 +16,11 @@ class PeerReportsTest {
 
     @Test
     void reportOfTheLeader_countsInItsTerm_untilALaterOneArrives() {
-        reports.leaderReported(2, 70, 500);
-        reports.leaderReported(2, 60, 400);
-        reports.leaderReported(1, 50, 600);
+        reports.leaderReported(2, 70, 500, 450);
+        reports.leaderReported(2, 60, 400, 400);
+        reports.leaderReported(1, 50, 600, 600);
 
-        assertThat(reports.ofLeader(2)).isEqualTo(new StalenessTracker.LeaderReport(500, 70));
+        assertThat(reports.ofLeader(2)).isEqualTo(new StalenessTracker.LeaderReport(2, 500, 70, 450));
         assertThat(reports.ofLeader(3)).isNull();
     }
 

@@ -28,6 +28,23 @@ class StaleFollowerTest {
     }
 
     @Test
+    void reportOfALeader_countsOnlyUntilAMajorityLastConfirmedIt() throws IOException {
+        try (ScriptedLeader leader = new ScriptedLeader(folder.resolve("data"))) {
+            long confirmedAt = System.nanoTime();
+            leader.commit(TermIndex.INITIAL_VALUE, TERM, APPLIED.getIndex());
+            AppendEntriesRequestProto.Builder request = leader.heartbeat(TERM, APPLIED.getIndex());
+            request.getServerRequestBuilder().setTimeoutMs(-1);
+            leader.send(request);
+            assertThat(leader.follower.stalenessNanos()).isEmpty();
+
+            request = leader.heartbeat(TERM, APPLIED.getIndex());
+            request.getServerRequestBuilder().setTimeoutMs(System.nanoTime() - confirmedAt);
+            leader.send(request);
+            requireOlderThan(confirmedAt, leader);
+        }
+    }
+
+    @Test
     void age_isAnUpperBound_untilTheFollowerHasCaughtUp() throws IOException {
         try (ScriptedLeader leader = new ScriptedLeader(folder.resolve("data"))) {
             leader.commit(TermIndex.INITIAL_VALUE, TERM, APPLIED.getIndex());

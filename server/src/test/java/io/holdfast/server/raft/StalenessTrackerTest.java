@@ -15,9 +15,13 @@ class StalenessTrackerTest {
     }
 
     private void receive(long silentMillis, long committed, long applied) {
-        staleness.update(
-                new StalenessTracker.LeaderReport(now - TimeUnit.MILLISECONDS.toNanos(silentMillis), committed),
-                applied);
+        long at = now - TimeUnit.MILLISECONDS.toNanos(silentMillis);
+        staleness.update(new StalenessTracker.LeaderReport(1, at, committed, at), applied);
+    }
+
+    private void receiveUnconfirmed(long term, long unconfirmedMillis, long committed, long applied) {
+        long confirmedAt = now - TimeUnit.MILLISECONDS.toNanos(unconfirmedMillis);
+        staleness.update(new StalenessTracker.LeaderReport(term, now, committed, confirmedAt), applied);
     }
 
     private void requireAgeMillis(long millis) {
@@ -68,6 +72,31 @@ class StalenessTrackerTest {
         passMillis(10);
         receive(0, 100_051, 100_001);
         requireAgeMillis(500); // since the first report that contained entry 100,001
+    }
+
+    @Test
+    void followerOfALeaderThatNoMajorityConfirms_growsOld() {
+        for (long millis = 100; millis <= 1_000; millis += 100) {
+            passMillis(100);
+            receiveUnconfirmed(1, millis, 100, 100);
+            requireAgeMillis(millis);
+        }
+    }
+
+    @Test
+    void delaysOfApplyingAndOfConfirming_doNotAddUp() {
+        for (long tick = 1; tick <= 10; tick++) {
+            passMillis(300);
+            receiveUnconfirmed(1, 200, tick, tick - 1);
+        }
+        requireAgeMillis(300);
+    }
+
+    @Test
+    void confirmationOfALaterLeader_doesNotCountForTheReportOfADeposedOne() {
+        receiveUnconfirmed(1, 900, 100, 100);
+        receiveUnconfirmed(2, 0, 200, 101);
+        requireAgeMillis(900);
     }
 
     @Test

@@ -9,11 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
@@ -123,6 +127,33 @@ class ReplicatorTest {
         assertThat(heartbeat.getPreviousLog()).isEqualTo(group.last().toProto());
         assertThat(heartbeat.getLeaderCommit()).isZero();
         assertThat(heartbeat.getServerRequest().getCallId()).isBetween(1L, System.nanoTime() - before);
+    }
+
+    @Test
+    void requests_haveTheTimeSinceAMajorityConfirmedTheLeader_unlessTheFollowerIsOneOfThreeVoters() throws Exception {
+        group.n4.entries.hold();
+        Request toOneOfThree = lead();
+        assertThat(unconfirmedNanos(toOneOfThree)).isZero();
+        List<RaftPeer> four = new ArrayList<>(group.division.getRaftConf().getCurrentPeers());
+        four.add(group.n4.peer);
+
+        CompletableFuture<?> unused = group.server.setConfigurationAsync(
+                new SetConfigurationRequest(group.client, ScriptedGroup.SELF, group.id, group.nextCall(), four));
+        Request toLearner = group.n4.entries.nextOfRaft();
+        assertThat(unconfirmedNanos(toLearner)).isEqualTo(Replicator.NEVER_CONFIRMED);
+
+        group.hooks.unconfirmedNanos = 7;
+        toLearner.accept();
+        eventually(
+                "n4 is a voter",
+                ScriptedGroup.PATIENCE,
+                () -> group.division.getRaftConf().getCurrentPeers().size() == 4);
+        toOneOfThree.accept();
+        assertThat(unconfirmedNanos(port.nextOfRaft())).isEqualTo(7);
+    }
+
+    private static long unconfirmedNanos(Request request) throws IOException {
+        return request.append().getServerRequest().getTimeoutMs();
     }
 
     @Test

@@ -4,8 +4,10 @@ package io.holdfast.server.transport;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -21,6 +23,9 @@ final class ScriptedHooks implements TransportHooks {
     final Map<RaftPeerId, Long> reportedAt = new ConcurrentHashMap<>();
 
     volatile BooleanSupplier isChecking;
+
+    /** Time since a majority confirmed the leader; negative if none has. */
+    volatile long unconfirmedNanos = -1;
 
     @Override
     public Endpoint listenAddress() {
@@ -53,7 +58,13 @@ final class ScriptedHooks implements TransportHooks {
     }
 
     @Override
-    public void leaderReported(long term, long committed, long nanos) {}
+    public void leaderReported(long term, long committed, long nanos, long confirmedAt) {}
+
+    @Override
+    public OptionalLong majorityAt(long term, List<RaftPeerId> others, long nowNanos) {
+        long age = unconfirmedNanos;
+        return age < 0 ? OptionalLong.empty() : OptionalLong.of(nowNanos - age);
+    }
 
     @Override
     public void followerReported(RaftPeerId follower, long term, long nanos) {
