@@ -3,7 +3,6 @@ package io.holdfast.chaos.checker;
 
 import io.holdfast.chaos.history.History;
 import io.holdfast.chaos.history.Operation;
-import io.holdfast.chaos.history.RunKeys;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,12 +11,6 @@ import java.util.concurrent.TimeUnit;
  * milliseconds, rounded up.
  */
 final class StaleAgeChecker implements Checker {
-    /** Number of nodes from which a deposed leader can keep a follower. */
-    private static final int LARGE_CLUSTER = 5;
-
-    /** Time around an election in which that follower may still receive reports of the deposed leader. */
-    private static final long DEPOSED_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     @Override
     public String description() {
         return "A stale read reflects every increment that was acknowledged longer ago than its age.";
@@ -31,18 +24,8 @@ final class StaleAgeChecker implements Checker {
                 long freshAt = read.start() - TimeUnit.MILLISECONDS.toNanos(read.argument(1));
                 highest.before(freshAt)
                         .ifPresent(add -> findings.require(
-                                read.argument(0) >= add.result(0) || mayFollowDeposedLeader(history, freshAt),
-                                "A stale value is older than its age.",
-                                add,
-                                read));
+                                read.argument(0) >= add.result(0), "A stale value is older than its age.", add, read));
             }
         }
-    }
-
-    /** Returns whether the documented exception may apply to an answer that claims to be fresh at that instant. */
-    private static boolean mayFollowDeposedLeader(History history, long nanos) {
-        return history.of(RunKeys.LEADER).stream()
-                .anyMatch(leader ->
-                        leader.argument(1) >= LARGE_CLUSTER && Math.abs(leader.start() - nanos) < DEPOSED_NANOS);
     }
 }

@@ -13,7 +13,7 @@ public final class RunKeys {
     /** Note that the cluster did not do in time what it must do. */
     public static final String STALL = "run/stall";
 
-    /** Note that the named node serves. Its values are the term and the number of nodes. */
+    /** Note that the named node serves. Its value is the term. */
     public static final String LEADER = "run/leader";
 
     /** Note with the hash of the named node's state. Its value is the log index. */

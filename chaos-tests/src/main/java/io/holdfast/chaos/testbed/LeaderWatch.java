@@ -16,12 +16,10 @@ final class LeaderWatch implements AutoCloseable {
 
     private final ScheduledExecutorService threads;
     private final Recorder recorder;
-    private final long nodes;
     private long term;
 
     LeaderWatch(ProcessCluster cluster, Recorder recorder) {
         this.recorder = recorder;
-        nodes = cluster.nodes().size();
         threads = Executors.newScheduledThreadPool(cluster.nodes().size());
         for (String node : cluster.nodes()) {
             Future<?> unused =
@@ -40,7 +38,7 @@ final class LeaderWatch implements AutoCloseable {
     synchronized void observe(NodeStatus status) {
         if (status.getServing() && status.getTerm() > term && !threads.isShutdown()) {
             term = status.getTerm();
-            recorder.note(RunKeys.LEADER, status.getNode(), "", term, nodes);
+            recorder.note(RunKeys.LEADER, status.getNode(), "", term);
         }
     }
 

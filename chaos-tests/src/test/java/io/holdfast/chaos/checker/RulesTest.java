@@ -31,8 +31,7 @@ class RulesTest {
             fresh-read | counter | 1-9 a add=1; 2-3 b read=1 | 4-5 c read=1 | 4-5 c read=0
             stale-age | stale-read | 1-2 a add=1; 3-4 a add=2 | 9-9 b stale(1,5500) note | 9-9 b stale(1,4500) note
             stale-age | stale-read | 1-2 a add=1; 9-9 b stale(1,1) note | 3-10 a add=2 | 3-8 a add=2
-            stale-age | stale-read | 3-4 a add=2; 9-9 b stale(1,4500) note | 3-3 r run/leader:n1(2,5) note | 3-3 r run/leader:n1(2,3) note
-            stale-age | stale-read | 3-3 r run/leader:n1(2,5) note; 3-4 a add=2 | 20-20 b stale(1,15000) note | 20-20 b stale(1,1000) note
+            stale-age | stale-read | 3-3 r run/leader:n1(2) note; 3-4 a add=2 | 6-6 b stale(1,2500) note | 6-6 b stale(1,1000) note
             mutual-exclusion | lock | 1-2 a acquire; 1-4 b acquire; 6-6 b held note | 3-3 a held note | 5-5 a held note
             mutual-exclusion | rlock | 1-2 a acquire=7,7 | 3-4 a reenter(7,1)=7 | 3-4 a reenter(7,1)=0
             lock-order | lock | 1-4 a acquire=7,5 | 1-6 b acquire=8,6 | 1-6 b acquire=8,4
