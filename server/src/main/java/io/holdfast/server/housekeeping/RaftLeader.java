@@ -7,7 +7,7 @@ import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,14 +36,15 @@ record RaftLeader(RaftNode raft, PeerDiscovery peers, LeadershipListener gateway
     }
 
     @Override
-    public OptionalLong slowestNanosOf(String voter) {
-        return peers.identity(PeerIds.node(voter), timeout).stream()
+    public Optional<Resignation.Disk> diskOf(String voter) {
+        return peers.identity(PeerIds.node(voter), timeout)
                 .filter(identity -> identity.hasLogEnd()
                         && PeerIds.of(identity.getNode(), identity.getIncarnation())
                                 .toString()
                                 .equals(voter))
-                .mapToLong(identity -> TimeUnit.MILLISECONDS.toNanos(identity.getSlowestDiskMillis()))
-                .findFirst();
+                .map(identity -> new Resignation.Disk(
+                        TimeUnit.MILLISECONDS.toNanos(identity.getSlowestDiskMillis()),
+                        TimeUnit.MILLISECONDS.toNanos(identity.getSyncAgeMillis())));
     }
 
     @Override

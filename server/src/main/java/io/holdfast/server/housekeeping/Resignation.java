@@ -4,7 +4,7 @@ package io.holdfast.server.housekeeping;
 import io.holdfast.server.raft.Stalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /**
  * Makes a leader resign if it waits for its disk while a majority has far faster disks. Its heartbeats need no disk, so
@@ -15,6 +15,19 @@ final class Resignation {
     private final Stalls stalls;
     private final Leader leader;
 
+    /**
+     * Report of a voter about its disk.
+     *
+     * @param slowestNanos duration of its slowest recent operation
+     * @param syncAgeNanos time since its last finished sync began
+     */
+    record Disk(long slowestNanos, long syncAgeNanos) {
+        /** An idle disk has no slow operation even if it hangs, so it must have synced during the leader's wait. */
+        boolean isHealthy(long waitedNanos) {
+            return slowestNanos <= waitedNanos / Stalls.SYNCS_OF_AN_OPERATION && syncAgeNanos < waitedNanos;
+        }
+    }
+
     /** Interface to this node as a leader, and to the other voters. No method may need the disk or a lock of Ratis. */
     interface Leader {
         /** Returns the term in which this node leads and has not resigned; 0 if there is none. */
@@ -23,8 +36,8 @@ final class Resignation {
         /** Returns the peer ids of all other voters. */
         List<String> others();
 
-        /** Requests the nanoseconds of the slowest recent operation of a voter; empty if it does not answer. */
-        OptionalLong slowestNanosOf(String voter);
+        /** Requests the report of a voter; empty if it sends none. */
+        Optional<Disk> diskOf(String voter);
 
         /** Stops the heartbeats of that term, and ends the streams of the clients. */
         void resign(long term, long waitedNanos);
@@ -51,8 +64,8 @@ final class Resignation {
         int majority = (others.size() + 1) / 2 + 1;
         int needed = Math.max(1, stalls.canReplicate() ? majority - 1 : majority);
         for (int i = 0; needed > 0 && needed <= others.size() - i; i++) {
-            OptionalLong slowest = leader.slowestNanosOf(others.get(i));
-            if (slowest.isPresent() && slowest.getAsLong() <= waited / Stalls.SYNCS_OF_AN_OPERATION) {
+            Optional<Disk> disk = leader.diskOf(others.get(i));
+            if (disk.isPresent() && disk.get().isHealthy(waited)) {
                 needed--;
             }
         }

@@ -7,12 +7,15 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** Running operations of a node that can wait for its disk, and the time of a sync. Safe for any thread. */
 public final class DiskWaits {
     private final Map<Part, WaitTracker> parts = new EnumMap<>(Part.class);
+    private final LongSupplier clock;
     private long lastSync = -1;
+    private long lastSyncBegan;
     private volatile long syncNanos;
 
     /** Kind of operation. */
@@ -38,6 +41,7 @@ public final class DiskWaits {
 
     /** @param nanos the monotonic clock */
     public DiskWaits(MeterRegistry registry, LongSupplier nanos) {
+        this.clock = nanos;
         for (Part part : Part.values()) {
             parts.put(part, register(registry, part.label(), nanos));
         }
@@ -57,10 +61,16 @@ public final class DiskWaits {
         return Objects.requireNonNull(parts.get(part));
     }
 
-    /** Records the nanoseconds of one small write with its sync. */
+    /** Records the nanoseconds of one small write with its sync, which has just ended. */
     public synchronized void synced(long nanos) {
         syncNanos = lastSync < 0 ? nanos : Math.min(lastSync, nanos);
         lastSync = nanos;
+        lastSyncBegan = clock.getAsLong() - nanos;
+    }
+
+    /** Returns the nanoseconds since the last recorded sync began; empty if there is none. */
+    public synchronized OptionalLong syncAgeNanos() {
+        return lastSync < 0 ? OptionalLong.empty() : OptionalLong.of(clock.getAsLong() - lastSyncBegan);
     }
 
     /**

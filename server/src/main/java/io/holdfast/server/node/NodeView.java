@@ -123,6 +123,7 @@ public final class NodeView implements NodeInfo {
             identity.setLogEnd(now.logEnd())
                     .setSlowestDiskMillis(
                             TimeUnit.NANOSECONDS.toMillis(now.stalls().slowestNanos()));
+            now.stalls().syncAgeNanos().ifPresent(age -> identity.setSyncAgeMillis(TimeUnit.NANOSECONDS.toMillis(age)));
         }
         return identity.build();
     }

@@ -6,6 +6,7 @@ import io.holdfast.server.metrics.DiskWaits.Part;
 import io.holdfast.server.metrics.WaitTracker;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +106,11 @@ public final class Stalls {
     /** Returns whether this node can still vote and store entries for another leader. */
     public boolean canReplicate() {
         return Math.max(overdueNanos(Part.LOG), overdueNanos(Part.MARK)) < electionMaxNanos / 2;
+    }
+
+    /** Returns the nanoseconds since the last finished write of the log mark began; empty if there is none. */
+    public OptionalLong syncAgeNanos() {
+        return waits.syncAgeNanos();
     }
 
     /** Returns the nanoseconds of the slowest essential operation that runs or has just ended. */

@@ -8,7 +8,7 @@ import io.holdfast.server.fixture.SimulatedDisk;
 import io.holdfast.server.metrics.DiskWaits.Part;
 import io.holdfast.server.metrics.WaitTracker;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +17,7 @@ class ResignationTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private long term = 7;
     private long resigned;
+    private long syncAgeNanos;
     private Runnable duringRequest = () -> {};
 
     /** @param others the milliseconds that each other voter reports; a hyphen if it does not answer */
@@ -33,11 +34,11 @@ class ResignationTest {
             }
 
             @Override
-            public OptionalLong slowestNanosOf(String voter) {
+            public Optional<Resignation.Disk> diskOf(String voter) {
                 duringRequest.run();
                 return voter.equals("-")
-                        ? OptionalLong.empty()
-                        : OptionalLong.of(MILLISECONDS.toNanos(Long.parseLong(voter)));
+                        ? Optional.empty()
+                        : Optional.of(new Resignation.Disk(MILLISECONDS.toNanos(Long.parseLong(voter)), syncAgeNanos));
             }
 
             @Override
@@ -95,6 +96,23 @@ class ResignationTest {
         check("0 0");
 
         assertThat(resigned).isZero();
+    }
+
+    @Test
+    void idleFollowers_areHealthyOnlyAfterASyncThatBeganDuringTheWait() {
+        SimulatedDisk follower = new SimulatedDisk();
+        assertThat(follower.stalls.syncAgeNanos()).isEmpty();
+        follower.synced(20); // began before the leader's operation
+        follower.pass(990);
+        disk.hang(Part.MARK, 1_000);
+        syncAgeNanos = follower.stalls.syncAgeNanos().orElseThrow();
+        check("0 0");
+        assertThat(resigned).isZero();
+
+        follower.synced(20);
+        syncAgeNanos = follower.stalls.syncAgeNanos().orElseThrow();
+        check("0 0");
+        assertThat(resigned).isOne();
     }
 
     @Test
