@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.housekeeping;
 
+import io.holdfast.protocol.v1.Identity;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.raft.LeadershipListener;
 import io.holdfast.server.raft.PeerIds;
@@ -37,14 +38,19 @@ record RaftLeader(RaftNode raft, PeerDiscovery peers, LeadershipListener gateway
 
     @Override
     public Optional<Resignation.Disk> diskOf(String voter) {
-        return peers.identity(PeerIds.node(voter), timeout)
-                .filter(identity -> identity.hasLogEnd()
-                        && PeerIds.of(identity.getNode(), identity.getIncarnation())
-                                .toString()
-                                .equals(voter))
-                .map(identity -> new Resignation.Disk(
-                        TimeUnit.MILLISECONDS.toNanos(identity.getSlowestDiskMillis()),
-                        TimeUnit.MILLISECONDS.toNanos(identity.getSyncAgeMillis())));
+        return peers.identity(PeerIds.node(voter), timeout).flatMap(identity -> diskIn(identity, voter));
+    }
+
+    /** Returns empty for another incarnation, and for a node that does not measure its disk or has not started Raft. */
+    static Optional<Resignation.Disk> diskIn(Identity identity, String voter) {
+        String sender =
+                PeerIds.of(identity.getNode(), identity.getIncarnation()).toString();
+        if (!identity.hasSyncAgeMillis() || !sender.equals(voter)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Resignation.Disk(
+                TimeUnit.MILLISECONDS.toNanos(identity.getSlowestDiskMillis()),
+                TimeUnit.MILLISECONDS.toNanos(identity.getSyncAgeMillis())));
     }
 
     @Override

@@ -4,6 +4,8 @@ package io.holdfast.server.housekeeping;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.v1.Identity;
+import io.holdfast.protocol.v1.LogEnd;
 import io.holdfast.server.fixture.SimulatedDisk;
 import io.holdfast.server.metrics.DiskWaits.Part;
 import io.holdfast.server.metrics.WaitTracker;
@@ -113,6 +115,17 @@ class ResignationTest {
         syncAgeNanos = follower.stalls.syncAgeNanos().orElseThrow();
         check("0 0");
         assertThat(resigned).isOne();
+    }
+
+    @Test
+    void voterOfAnEarlierRelease_hasAnUnknownDisk() {
+        Identity.Builder identity =
+                Identity.newBuilder().setNode("n2").setIncarnation("a1").setLogEnd(LogEnd.getDefaultInstance());
+        assertThat(RaftLeader.diskIn(identity.build(), "n2~a1")).isEmpty();
+
+        identity.setSyncAgeMillis(0).setSlowestDiskMillis(3);
+        assertThat(RaftLeader.diskIn(identity.build(), "n2~a1")).contains(new Resignation.Disk(3_000_000, 0));
+        assertThat(RaftLeader.diskIn(identity.build(), "n2~b2")).isEmpty();
     }
 
     @Test
