@@ -61,12 +61,13 @@ public final class ClientConnections implements ServerInterceptor {
      * Registers an accepted connection. Returns null if the caller must close it at once.
      *
      * @param peer the address of the client's side
+     * @param sockets the number of sockets of the client port before this one, including the outgoing ones of relays
      * @param close closes the connection some moments later; it must not block, and any thread may run it
      */
-    public @Nullable ClientConnection accepted(SocketAddress peer, Runnable close) {
+    public @Nullable ClientConnection accepted(SocketAddress peer, int sockets, Runnable close) {
         String address = PortTls.addressOf(peer);
         ClientConnection connection =
-                new ClientConnection(address, close, ofUsers, reserve, reserve() > 0 && reserve.isNeeded(open.size()));
+                new ClientConnection(address, close, ofUsers, reserve, reserve() > 0 && reserve.isNeeded(sockets));
         int excess = ofAddresses.take(address);
         if (excess > 0) {
             connection.refuseCalls("The address " + ofAddresses.refuse(address));

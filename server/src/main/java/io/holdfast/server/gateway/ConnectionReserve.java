@@ -33,7 +33,7 @@ public final class ConnectionReserve {
         return size;
     }
 
-    /** Returns whether a new connection is in the reserve, if that many are open before it. */
+    /** Returns whether a new connection is in the reserve, if that many sockets are open before it. */
     boolean isNeeded(int open) {
         return open >= limit;
     }

@@ -116,12 +116,13 @@ final class ClientEventLoops implements AutoCloseable {
 
     /** Registers an accepted connection. Returns null if it is above a limit. */
     private @Nullable ClientConnection admit(Channel connection) {
-        if (sockets() - connections.reserve() >= limit) {
+        int sockets = sockets();
+        if (sockets - connections.reserve() >= limit) {
             metrics.refused(LIMIT);
             return null;
         }
         SocketAddress peer = connection.remoteAddress(); // null if the client has already reset the connection
-        ClientConnection known = peer == null ? null : connections.accepted(peer, () -> closeSoon(connection));
+        ClientConnection known = peer == null ? null : connections.accepted(peer, sockets, () -> closeSoon(connection));
         if (peer == null || known == null) {
             return null;
         }
