@@ -4,9 +4,10 @@ package io.holdfast.server.gateway;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class Batcher implements AutoCloseable {
     private final WorkEstimates estimates;
     private final FairQueue<GatewayRequest> queue;
     /** Callbacks for the next entry. They do not depend on the state, so they overtake requests that wait. */
-    private final ArrayDeque<GatewayRequest.CommitCallback> callbacks = new ArrayDeque<>();
+    private final Set<GatewayRequest.CommitCallback> callbacks = new LinkedHashSet<>();
 
     private boolean due;
     /** True while items of earlier entries are left to apply. Later entries carry no items until then. */
@@ -88,6 +89,11 @@ final class Batcher implements AutoCloseable {
     /** Adds a callback. It waits for the next batch, or for {@link #flush()}. */
     synchronized void addLazily(GatewayRequest.CommitCallback callback) {
         callbacks.add(callback);
+    }
+
+    /** Removes a callback, unless a batch has it already. */
+    synchronized void remove(GatewayRequest.CommitCallback callback) {
+        callbacks.remove(callback);
     }
 
     /** Adds a request that causes no entry. It keeps its place in its lane, and waits for the next entry. */
@@ -253,8 +259,8 @@ final class Batcher implements AutoCloseable {
 
     /** Moves the callbacks and the next requests to a batch, and returns the shares of these requests. */
     private List<WindowShare> fill(RequestBatch next) {
-        for (GatewayRequest each = callbacks.poll(); each != null; each = callbacks.poll()) {
-            next.add(each);
+        for (var each = callbacks.iterator(); each.hasNext(); each.remove()) { // clear() would visit the whole table
+            next.add(each.next());
         }
         if (held) {
             return List.of();

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -37,6 +38,9 @@ final class Confirmations {
         final AtomicBoolean isDone = new AtomicBoolean();
         final LeaderTerm term;
         final Runnable action;
+        // Both are set before the queue publishes this object.
+        BooleanSupplier isAbandoned = () -> false;
+        Runnable leaveBatcher = () -> {};
 
         Waiting(LeaderTerm term, Runnable action) {
             this.term = term;
@@ -48,6 +52,15 @@ final class Confirmations {
                 longestNanos.accumulateAndGet(nanoTime.getAsLong() - since, Math::max);
                 action.run();
             }
+        }
+
+        /** Returns whether it needs no confirmation any more, and then removes its callback from the batcher. */
+        boolean retire() {
+            boolean isOver = isDone.get() || isAbandoned.getAsBoolean();
+            if (isOver) {
+                leaveBatcher.run();
+            }
+            return isOver;
         }
     }
 
@@ -67,6 +80,19 @@ final class Confirmations {
         return added::confirm;
     }
 
+    /**
+     * Adds such an action, and passes its callback to the batcher. The callback leaves the batcher at the first tick
+     * after a round has confirmed it or its stream has closed, so callbacks do not pile up while no batch commits.
+     */
+    void add(LeaderTerm term, Batcher batcher, BooleanSupplier isStreamClosed, Runnable action) {
+        Waiting added = new Waiting(term, action);
+        GatewayRequest.CommitCallback callback = new GatewayRequest.CommitCallback(added::confirm);
+        added.isAbandoned = isStreamClosed;
+        added.leaveBatcher = () -> batcher.remove(callback);
+        batcher.addLazily(callback);
+        waiting.add(added);
+    }
+
     /** Returns the time that confirmations have taken recently, rounded down to 100 ms. */
     int recentMillis() {
         return (int) (TimeUnit.NANOSECONDS.toMillis(recentNanos) / STEP_MILLIS * STEP_MILLIS);
@@ -78,7 +104,7 @@ final class Confirmations {
         if (longest >= 0) {
             recentNanos = (3 * recentNanos + longest) / 4; // a single pause must not delay the next failover for long
         }
-        waiting.removeIf(each -> each.isDone.get() || each.term.term() != term.term());
+        waiting.removeIf(each -> each.retire() || each.term.term() != term.term());
         Waiting first = waiting.peek();
         if (first != null && round.isDone() && nanoTime.getAsLong() - first.since >= OVERDUE_NANOS) {
             // The list comes first, because a round confirms only the keep-alives that arrived before it began.

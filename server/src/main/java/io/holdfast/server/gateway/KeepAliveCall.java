@@ -42,7 +42,8 @@ final class KeepAliveCall
         return session;
     }
 
-    synchronized boolean isClosed() {
+    @Override
+    public synchronized boolean isClosed() {
         return closed;
     }
 

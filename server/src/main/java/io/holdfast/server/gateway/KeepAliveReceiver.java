@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * without a message.
  */
 final class KeepAliveReceiver {
-    /** Maximum number of keep-alives of one stream that wait for a batch. The Java client also remembers no more. */
+    /** Maximum number of keep-alives of one stream that are unconfirmed. The Java client also remembers no more. */
     static final int UNANSWERED = 64;
 
     private final Batcher batcher;
@@ -38,10 +38,12 @@ final class KeepAliveReceiver {
 
     /** Stream that receives keep-alives. */
     interface Source {
-        /** Returns the permits for its keep-alives that wait for a batch, {@link #UNANSWERED} in total. */
+        /** Returns the permits for its unconfirmed keep-alives, {@link #UNANSWERED} in total. */
         Semaphore unanswered();
 
-        /** Answers a keep-alive whose batch is confirmed. It must not block. */
+        boolean isClosed();
+
+        /** Answers a confirmed keep-alive. It must not block. */
         void answer(long nonce);
     }
 
@@ -127,11 +129,10 @@ final class KeepAliveReceiver {
     void arrived(LeaderTerm now, SessionId session, Source source, long nonce) {
         if (now.leases().renew(session, System.nanoTime())
                 && source.unanswered().tryAcquire()) {
-            Runnable confirm = confirmations.add(now, () -> confirmed(now, session, source, nonce));
-            batcher.addLazily(new GatewayRequest.CommitCallback(() -> {
-                source.unanswered().release(); // not after a round: the permits bound the callbacks of the batcher
-                confirm.run();
-            }));
+            confirmations.add(now, batcher, source::isClosed, () -> {
+                source.unanswered().release();
+                confirmed(now, session, source, nonce);
+            });
         }
         streamOf.apply(session).ifPresent(stream -> notices.keepAlive(stream, source.equals(stream)));
     }

@@ -117,7 +117,8 @@ final class SessionStream
         }
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return queue.isClosed();
     }
 

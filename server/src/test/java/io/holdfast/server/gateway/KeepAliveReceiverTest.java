@@ -20,6 +20,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.raft.LogBatch;
+import io.holdfast.server.raft.ReplicatedLog;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.store.MemoryStore;
@@ -216,6 +217,50 @@ class KeepAliveReceiverTest {
         pulse();
         assertThat(answers.frames).hasSize(KeepAliveReceiver.UNANSWERED);
         assertThat(client.frames.stream().filter(ServerFrame::hasKeepAlive)).hasSize(KeepAliveReceiver.UNANSWERED);
+    }
+
+    /** Returns the current term with a log whose rounds succeed at once. */
+    private LeaderTerm termWithRounds() {
+        LeaderTerm now = gateway.leaderTerm();
+        ReplicatedLog log = new ReplicatedLog() {
+            @Override
+            public CompletableFuture<Void> append(LogBatch batch) {
+                throw new AssertionError("a keep-alive must not need the disk");
+            }
+
+            @Override
+            public CompletableFuture<Void> confirmTerm() {
+                return CompletableFuture.completedFuture(null);
+            }
+        };
+        return new LeaderTerm(now.term(), kernel, log, new LogClock(0), now.leases(), new EntryPace(System::nanoTime));
+    }
+
+    @Test
+    void rounds_answerAnyNumberOfKeepAlives_andLeaveNoCallback() {
+        LeaderTerm term = termWithRounds();
+        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        for (int round = 1; round <= 2; round++) {
+            int sent = round * KeepAliveReceiver.UNANSWERED;
+            for (int i = 0; i < KeepAliveReceiver.UNANSWERED; i++) {
+                own.onNext(keepAlive(sent + i));
+            }
+            eventually("a round answers them", Duration.ofSeconds(10), () -> {
+                gateway.serveWaitingClients(term, System.nanoTime());
+                return answers.frames.size() == sent && !gateway.isWaiting();
+            });
+        }
+    }
+
+    @Test
+    void closedStream_leavesNoCallback() {
+        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        own.onNext(keepAlive(1));
+        assertThat(gateway.isWaiting()).isTrue();
+
+        own.onCompleted();
+        gateway.serveWaitingClients(gateway.leaderTerm(), System.nanoTime());
+        assertThat(gateway.isWaiting()).isFalse();
     }
 
     @Test
