@@ -60,8 +60,9 @@ final class FakeObjects implements AutoCloseable {
      * A waiting command.
      *
      * @param how the reason why a wait for a condition ended, if the command now waits for the lock; otherwise null
+     * @param holds the number of holds that a wait for a condition has given up
      */
-    record Waiter(FakeCluster.Session session, long sequence, ConditionWoken.How how) {}
+    record Waiter(FakeCluster.Session session, long sequence, ConditionWoken.How how, int holds) {}
 
     static final class Thing {
         final long id;
@@ -69,6 +70,9 @@ final class FakeObjects implements AutoCloseable {
         final Parameters parameters;
         FakeCluster.Session holder;
         long token;
+        /** The number of holds of a lock. A reentrant lock belongs to a session, whatever the owner tag is. */
+        int holds;
+
         boolean set;
         private Value value = Value.getDefaultInstance();
         final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
@@ -174,8 +178,12 @@ final class FakeObjects implements AutoCloseable {
         if (thing.waiters.stream().anyMatch(waiter -> waiter.how() != null && waiter.sequence() == sequence)) {
             return false; // the command now waits for the lock of its condition
         }
-        boolean ended = thing.waiters.removeIf(waiter -> waiter.session() == session && waiter.sequence() == sequence);
-        if (ended && !waits.ended(thing, new Waiter(session, sequence, null), outcome)) {
+        Waiter found = thing.waiters.stream()
+                .filter(waiter -> waiter.session() == session && waiter.sequence() == sequence)
+                .findFirst()
+                .orElse(null);
+        boolean ended = found != null && thing.waiters.remove(found);
+        if (ended && !waits.ended(thing, found, outcome)) {
             session.settle(sequence, outcome);
         }
         return ended;
@@ -184,7 +192,7 @@ final class FakeObjects implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the executor
     void park(Thing thing, FakeCluster.Session session, long sequence, boolean timed, long nanos) {
         session.park(sequence);
-        thing.waiters.add(new Waiter(session, sequence, null));
+        thing.waiters.add(new Waiter(session, sequence, null, holdsGivenUp(thing)));
         if (timed) {
             timer.schedule(
                     () -> cluster.locked(() -> endWait(
@@ -209,7 +217,10 @@ final class FakeObjects implements AutoCloseable {
             case ACQUIRE -> {
                 var acquire = command.getLock().getAcquire();
                 if (lock.token == 0) {
-                    grant(lock, session, command.getSequence());
+                    grant(lock, session, command.getSequence(), revision + 1);
+                } else if (lock.parameters.hasRlock() && lock.holder == session) {
+                    lock.holds++;
+                    acquired(lock, session, command.getSequence(), ++revision);
                 } else if (acquire.hasTimeoutNanos() && acquire.getTimeoutNanos() == 0) {
                     done(session, command, reply().setTimedOut(TimedOut.getDefaultInstance()));
                 } else {
@@ -226,7 +237,9 @@ final class FakeObjects implements AutoCloseable {
                     refuse(session, command, RefusalCode.NOT_HELD);
                 } else {
                     acknowledge(session, command);
-                    free(lock);
+                    if (--lock.holds == 0) {
+                        free(lock);
+                    }
                 }
             }
             case FORCE_RELEASE -> {
@@ -241,15 +254,28 @@ final class FakeObjects implements AutoCloseable {
         }
     }
 
-    void grant(Thing lock, FakeCluster.Session session, long sequence) {
+    private void grant(Thing lock, FakeCluster.Session session, long sequence, long ticket) {
         lock.token = ++revision;
         lock.holder = session;
+        lock.holds = 1;
+        acquired(lock, session, sequence, ticket);
+    }
+
+    private void acquired(Thing lock, FakeCluster.Session session, long sequence, long ticket) {
         session.settle(
                 sequence,
                 Outcome.newBuilder()
                         .setDone(reply().setLock(LockReply.newBuilder()
-                                .setAcquired(LockAcquired.newBuilder().setToken(lock.token))))
+                                .setAcquired(LockAcquired.newBuilder()
+                                        .setToken(lock.token)
+                                        .setTicket(ticket))))
                         .build());
+    }
+
+    private int holdsGivenUp(Thing waitedFor) {
+        return waitedFor.parameters.hasCondition()
+                ? thing(waitedFor.parameters.getCondition().getLock()).holds
+                : 0;
     }
 
     void free(Thing lock) {
@@ -263,9 +289,10 @@ final class FakeObjects implements AutoCloseable {
         if (next != null && next.how() != null) {
             lock.token = ++revision;
             lock.holder = next.session();
-            next.session().settle(next.sequence(), waits.woken(next.how(), lock.token));
+            lock.holds = next.holds();
+            next.session().settle(next.sequence(), waits.woken(next.how(), lock));
         } else if (next != null) {
-            grant(lock, next.session(), next.sequence());
+            grant(lock, next.session(), next.sequence(), revision);
         }
     }
 
@@ -497,7 +524,7 @@ final class FakeObjects implements AutoCloseable {
                 .setParameters(thing.parameters)
                 .setCreated(thing.id);
         switch (thing.parameters.getKindCase()) {
-            case LOCK -> {
+            case LOCK, RLOCK -> {
                 LockInspection.Builder lock =
                         LockInspection.newBuilder().setHeld(thing.token != 0).setToken(thing.token);
                 if (thing.holder != null) {

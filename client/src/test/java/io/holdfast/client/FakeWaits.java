@@ -61,18 +61,18 @@ final class FakeWaits {
 
     private void moveToLock(FakeObjects.Thing condition, FakeObjects.Waiter waiter, ConditionWoken.How how) {
         FakeObjects.Thing lock = lockOf(condition);
-        lock.waiters.add(new FakeObjects.Waiter(waiter.session(), waiter.sequence(), how));
+        lock.waiters.add(new FakeObjects.Waiter(waiter.session(), waiter.sequence(), how, waiter.holds()));
         objects.passOn(lock);
     }
 
-    Outcome woken(ConditionWoken.How how, long token) {
+    Outcome woken(ConditionWoken.How how, FakeObjects.Thing lock) {
         return Outcome.newBuilder()
                 .setDone(objects.reply()
                         .setCondition(ConditionReply.newBuilder()
                                 .setWoken(ConditionWoken.newBuilder()
                                         .setHow(how)
-                                        .setToken(token)
-                                        .setHoldCount(1))))
+                                        .setToken(lock.token)
+                                        .setHoldCount(lock.holds))))
                 .build();
     }
 

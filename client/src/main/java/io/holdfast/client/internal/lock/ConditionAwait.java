@@ -15,6 +15,9 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ConditionCommand;
 import io.holdfast.protocol.v1.ConditionWait;
 import io.holdfast.protocol.v1.ConditionWoken;
+import io.holdfast.protocol.v1.LockAcquired;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,25 +27,36 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The reply to the wait grants the lock. So the client does not cancel the wait by itself: it could not know whether
  * it holds the lock.
+ *
+ * <p>The wait can be sent behind an acquire whose reply the client has not read. It then adopts that grant, before or
+ * after its own end, because several threads read replies.
  */
 final class ConditionAwait {
     private final SharedMutex facade;
     private final LockRequests lock;
     private final long owner;
+    /** Whether the client knew the hold when the call began. */
+    private final boolean knewHold;
 
-    /** The token of the hold before the wait. */
-    private final long token;
+    /** The token of the hold before the wait, or {@link LockRequests#ANY_GRANT} as long as it is not known. */
+    private volatile long token;
     /**
      * The owner's hold of the lock. Null if this client knows of none; the cluster then decides whether the owner holds
      * the lock.
      */
     private volatile @Nullable LockHold holding;
 
+    /** The handles of holds that the wait has got back, and that no acquire has returned. Guarded by this. */
+    private final Deque<RemoteLockHandle> unclaimed = new ArrayDeque<>(0);
+    /** Applies the failure or the cancellation of the wait to a grant that is adopted after it. */
+    private volatile @Nullable Runnable ending;
+
     ConditionAwait(SharedMutex facade, LockRequests lock) {
         LockHold current = lock.followingWait();
         this.facade = facade;
         this.lock = lock;
         this.holding = current;
+        this.knewHold = current != null;
         this.owner = current == null ? lock.owner() : current.owner();
         this.token = current == null ? LockRequests.ANY_GRANT : current.token();
     }
@@ -78,10 +92,12 @@ final class ConditionAwait {
         }
         Command.Builder command =
                 Command.newBuilder().setCondition(command(condition).setWait(wait));
-        LockHold held = holding;
-        if (held != null) {
-            held.beginWait();
-            lock.heldLocks().remove(held);
+        synchronized (lock.heldLocks().unanswered()) {
+            LockHold held = holding != null ? holding : lock.followingWait(); // a grant may have been read meanwhile
+            if (held != null) {
+                suspend(held);
+            }
+            lock.passUnansweredTo(this, held != null);
         }
         return new WaitCommand<>(
                 command,
@@ -90,34 +106,87 @@ final class ConditionAwait {
                         ConditionWoken.getDefaultInstance()), // not used, because the client does not cancel the wait
                 (reply, session) -> {
                     ConditionWoken woken = reply.getCondition().getWoken();
-                    woken(woken.getToken(), session);
+                    woken(woken, session);
                     return reader.apply(woken);
                 },
                 woken -> giveBack());
     }
 
-    private void woken(long newToken, Session session) {
+    private void suspend(LockHold held) {
+        if (holding == null) {
+            token = held.token();
+        }
+        held.beginWait();
+        lock.heldLocks().remove(held);
+        holding = held;
+    }
+
+    private synchronized void woken(ConditionWoken woken, Session session) {
         LockHold held = holding;
         if (held == null) {
-            held = lock.held(owner, newToken, session);
-            held.handleFor(facade, 0, lock);
+            held = lock.held(owner, woken.getToken(), session);
             holding = held;
         } else {
-            held.resume(newToken);
+            held.resume(woken.getToken());
             lock.heldLocks().add(held);
+        }
+        for (int holds = held.holds(); holds < woken.getHoldCount(); holds++) {
+            unclaimed.add(held.handleFor(facade, 0, lock));
         }
     }
 
-    /** Releases the lock, because nobody waits for it any more. */
+    /** Returns the handle for an acquire that was sent before the wait, or null if its grant is a later one. */
+    @Nullable
+    RemoteLockHandle adopt(long tag, LockAcquired acquired, Session session) {
+        RemoteLockHandle handle = join(tag, acquired, session);
+        Runnable ended = ending;
+        if (handle != null && ended != null) {
+            ended.run();
+        }
+        return handle;
+    }
+
+    private synchronized @Nullable RemoteLockHandle join(long tag, LockAcquired acquired, Session session) {
+        LockHold held = holding;
+        if (held == null) {
+            held = lock.held(tag, acquired.getToken(), session);
+            // After a failure, an acquire that had to wait was most likely granted later, and its caller needs the
+            // lock.
+            if (ending == null || acquired.getTicket() == acquired.getToken()) {
+                suspend(held);
+            }
+            token = acquired.getToken();
+            holding = held;
+        } else if (token != LockRequests.ANY_GRANT
+                ? acquired.getToken() != token
+                : acquired.getToken() > held.token()) {
+            return null;
+        }
+        RemoteLockHandle handle = unclaimed.poll();
+        if (handle == null) {
+            return held.handleFor(facade, acquired.getTicket(), lock);
+        }
+        handle.requestedAt(acquired.getTicket());
+        return handle;
+    }
+
+    /**
+     * Releases the lock and its handles, because nobody waits for it any more. If the wait was not sent, the lock is
+     * still held, and is released now. Otherwise the cluster refuses that, and this method is called again when the lock
+     * is granted.
+     */
     void giveBack() {
+        ending = this::giveBack;
         LockHold held = holding;
         if (held != null) {
             held.handles().forEach(RemoteLockHandle::giveBack);
+            lock.heldLocks().remove(held); // a failed wait may have added it without handles
         }
     }
 
     /** Handles the failure of a wait, and may ask the cluster for that. Returns the exception for the caller. */
     RuntimeException failed(RuntimeException e) {
+        rememberFailure(e);
         if (!leavesLockUnknown(e)) {
             return failedClearly(e);
         }
@@ -131,6 +200,7 @@ final class ConditionAwait {
 
     /** Handles the failure of a wait like {@link #failed}, without blocking. */
     CompletableFuture<RuntimeException> failedAsync(RuntimeException e) {
+        rememberFailure(e);
         if (!leavesLockUnknown(e)) {
             return CompletableFuture.completedFuture(failedClearly(e));
         }
@@ -144,11 +214,18 @@ final class ConditionAwait {
         });
     }
 
+    private void rememberFailure(RuntimeException e) {
+        ending = () -> {
+            CompletableFuture<?> unused = failedAsync(e);
+        };
+    }
+
     /**
      * Handles an error in the caller's thread. A stack overflow is provoked before the wait is sent. After any other
      * error, the wait may have released the lock.
      */
     void broken(Error e) {
+        ending = () -> broken(e);
         if (e instanceof StackOverflowError) {
             keepLock();
         } else {
@@ -166,6 +243,10 @@ final class ConditionAwait {
                 || e instanceof SessionLostException
                 || e instanceof ClientClosedException
                 || e instanceof IllegalMonitorStateException;
+        if (e instanceof IllegalMonitorStateException && !knewHold) {
+            keepLock(); // the wait came before the grant that it has adopted
+            return e;
+        }
         settle(!isLost, e);
         return refused(e);
     }
@@ -183,7 +264,10 @@ final class ConditionAwait {
     /** Ends a hold whose state the cluster does not report. The release has no effect if the wait has begun. */
     private void giveUp(Throwable failure) {
         settle(false, failure);
-        abandon();
+        LockHold held = holding;
+        if (held != null) {
+            held.handles().forEach(hold -> lock.releaseInBackground(held)); // the handles stay, to report the loss
+        }
     }
 
     /** Marks the lock as held again, because the wait did not begin. */
@@ -205,16 +289,5 @@ final class ConditionAwait {
             held.lose(token, String.valueOf(e.getMessage()));
         }
         return held.isOwned() ? lock.lost(token, e.getMessage()) : e;
-    }
-
-    /**
-     * Releases the lock, because the caller has cancelled the wait. If the wait was not sent, the lock is still held,
-     * and is released now. If the wait was sent, this has no effect, and the lock is released when it is granted again.
-     */
-    void abandon() {
-        LockHold held = holding;
-        if (held != null) {
-            held.handles().forEach(hold -> lock.releaseInBackground(held));
-        }
     }
 }

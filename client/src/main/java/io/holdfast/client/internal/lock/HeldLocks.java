@@ -24,12 +24,14 @@ public final class HeldLocks {
      */
     private final Set<LockHold> unowned = Collections.newSetFromMap(new WeakHashMap<>());
 
+    private final UnansweredAcquires unanswered = new UnansweredAcquires();
+
     /**
      * Key of a lock and an owner. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
      * for records keeps a reference to the class that was compared last. This would keep the class loader of an
      * application that was stopped.
      */
-    private record Key(long lock, long owner) {
+    record Key(long lock, long owner) {
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Key key && key.lock == lock && key.owner == owner;
@@ -39,6 +41,10 @@ public final class HeldLocks {
         public int hashCode() {
             return Long.hashCode(31 * lock + owner);
         }
+    }
+
+    UnansweredAcquires unanswered() {
+        return unanswered;
     }
 
     /** Returns the hold that a grant belongs to: the existing one with the same token, or the new one. */

@@ -19,6 +19,7 @@ import io.holdfast.protocol.v1.LockCommand;
 import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.LockRelease;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,68 @@ final class LockRequests {
 
     WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos) {
         long tag = owner();
+        return acquire(tag, timeoutNanos, (acquired, session) -> handle(facade, tag, acquired, session));
+    }
+
+    /** Sends an acquire without blocking. The caller can send further commands of the lock before it is answered. */
+    CompletableFuture<@Nullable LockHandle> acquireAsync(SharedMutex facade, long timeoutNanos) {
+        long tag = owner();
+        UnansweredAcquires unanswered = heldLocks.unanswered();
+        UnansweredAcquires.Acquire sent = unanswered.add(acquiresOf(tag));
+        try {
+            CompletableFuture<@Nullable LockHandle> result = executor.awaitAsync(
+                    acquire(tag, timeoutNanos, (acquired, session) -> answered(sent, facade, tag, acquired, session)));
+            sent.result = result;
+            CompletableFuture<?> unused = result.whenComplete((handle, error) -> unanswered.remove(sent));
+            return result;
+        } catch (Throwable e) {
+            unanswered.remove(sent);
+            throw e;
+        }
+    }
+
+    private RemoteLockHandle answered(
+            UnansweredAcquires.Acquire sent, SharedMutex facade, long tag, LockAcquired acquired, Session session) {
+        // Without an owner, a later command may have released the grant of another client, which this acquire waited
+        // for.
+        boolean isReleasable = owned || acquired.getTicket() == acquired.getToken();
+        ConditionAwait waiting;
+        synchronized (heldLocks.unanswered()) {
+            heldLocks.unanswered().remove(sent);
+            waiting = isReleasable ? sent.waiting : null;
+            if (waiting == null) {
+                RemoteLockHandle handle = handle(facade, tag, acquired, session);
+                if (isReleasable) {
+                    sent.releasable.complete(handle);
+                }
+                return handle;
+            }
+        }
+        RemoteLockHandle following = waiting.adopt(tag, acquired, session);
+        return following != null ? following : handle(facade, tag, acquired, session);
+    }
+
+    private RemoteLockHandle handle(SharedMutex facade, long tag, LockAcquired acquired, Session session) {
+        return held(tag, acquired.getToken(), session).handleFor(facade, acquired.getTicket(), this);
+    }
+
+    /** Lets a wait adopt the grants that it releases, although this client has not read them yet. */
+    void passUnansweredTo(ConditionAwait waiting, boolean knowsHold) {
+        UnansweredAcquires unanswered = heldLocks.unanswered();
+        HeldLocks.Key key = acquiresOf(owner());
+        boolean releasesMore = reentrant || !knowsHold;
+        while (releasesMore) {
+            releasesMore = unanswered.passOldestTo(waiting, key) && reentrant;
+        }
+    }
+
+    /** Returns the key of an owner's acquires. All threads share a lock that is not reentrant. */
+    private HeldLocks.Key acquiresOf(long tag) {
+        return new HeldLocks.Key(object.id(), reentrant ? tag : 0);
+    }
+
+    private WaitCommand<@Nullable LockHandle> acquire(
+            long tag, long timeoutNanos, BiFunction<LockAcquired, Session, RemoteLockHandle> reader) {
         LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag);
         if (timeoutNanos != WaitCommand.UNBOUNDED) {
             acquire.setTimeoutNanos(timeoutNanos);
@@ -127,10 +190,7 @@ final class LockRequests {
                 command(LockCommand.newBuilder().setAcquire(acquire)),
                 timeoutNanos,
                 null,
-                (reply, session) -> {
-                    LockAcquired acquired = reply.getLock().getAcquired();
-                    return held(tag, acquired.getToken(), session).handleFor(facade, acquired.getTicket(), this);
-                },
+                (reply, session) -> reader.apply(reply.getLock().getAcquired(), session),
                 granted -> {
                     if (granted instanceof RemoteLockHandle handle) {
                         handle.giveBack();
@@ -144,6 +204,7 @@ final class LockRequests {
     }
 
     void unlock() {
+        UnansweredAcquires.Acquire unanswered = heldLocks.unanswered().oldest(acquiresOf(owner()));
         LockHold held = current();
         RemoteLockHandle handle = held == null ? null : held.newest();
         if (handle != null) {
@@ -153,6 +214,10 @@ final class LockRequests {
             executor.execute(releaseCommand(owner(), ANY_GRANT));
             if (unowned != null) {
                 heldLocks.remove(unowned); // its handle must not follow a later wait
+            }
+            if (unanswered != null) {
+                heldLocks.unanswered().remove(unanswered);
+                CompletableFuture<?> unused = unanswered.releasable.thenAccept(RemoteLockHandle::ended);
             }
         }
     }

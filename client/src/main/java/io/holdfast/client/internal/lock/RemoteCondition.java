@@ -173,7 +173,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         woken.whenComplete((value, error) -> complete(waiting, result, value, error));
         result.whenComplete((value, error) -> {
             if (!woken.isDone()) {
-                waiting.abandon();
+                waiting.giveBack();
                 woken.cancel(false);
             }
         });

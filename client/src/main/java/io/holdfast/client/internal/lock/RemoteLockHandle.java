@@ -25,7 +25,7 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
 
     private final SharedMutex lock;
     private final LockHold holding;
-    private final long ticket;
+    private volatile long ticket;
     private final LockRequests requests;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.HELD);
 
@@ -44,6 +44,11 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
     @Override
     public long ticket() {
         return ticket;
+    }
+
+    /** Sets the ticket of a handle that was created before the reply to its acquire was read. */
+    void requestedAt(long revision) {
+        ticket = revision;
     }
 
     @Override
@@ -143,7 +148,8 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
         }
     }
 
-    private void ended() {
+    /** Records that the cluster has released this hold. */
+    void ended() {
         phase.set(Phase.RELEASED);
         forget();
     }

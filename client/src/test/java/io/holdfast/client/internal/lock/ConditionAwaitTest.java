@@ -109,6 +109,19 @@ class ConditionAwaitTest {
         condition.awaitAsync().cancel(true);
         cluster.lead(0);
         assertHeld(false);
+        held.close();
+    }
+
+    @Test
+    void cancellation_whileAnotherCallerHasTheLock_releasesTheHandle() throws Exception {
+        CompletableFuture<?> woken = condition.awaitAsync();
+        LockHandle next = lock.acquire();
+        woken.cancel(true);
+        held.close();
+        cluster.await(() -> cluster.waiters("lock") == 1);
+        next.release();
+        cluster.await(() -> !cluster.isLocked("lock"));
+        assertHeld(false);
     }
 
     @Test
