@@ -10,7 +10,9 @@ import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,5 +124,23 @@ class SharedSemaphoreTest {
         cluster.unmute();
         cluster.breakStreams();
         cluster.await(() -> released() == 3);
+    }
+
+    @Test
+    void release_behindAnUnansweredAcquire_returnsItsPermits() throws Exception {
+        BlockingQueue<Runnable> replies = new LinkedBlockingQueue<>();
+        client.close();
+        client = cluster.client().callbackExecutor(replies::add).connect();
+        SharedSemaphore semaphore = client.semaphore("semaphore", 3);
+        CompletableFuture<?> all = CompletableFuture.allOf(
+                semaphore.acquireAsync(2), semaphore.acquireAsync(1), semaphore.releaseAsync(1));
+        semaphore.release(1);
+        while (!all.isDone()) {
+            replies.take().run();
+        }
+        loseTheSession();
+        assertThatThrownBy(() -> semaphore.release(3))
+                .isInstanceOf(LeaseLostException.class)
+                .hasMessageStartingWith("1 permit(s)");
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.client.internal.session.SessionState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The permits that the sessions of a client hold, for each semaphore whose permits have an owner. All instances of a
@@ -16,6 +17,24 @@ import java.util.Map;
  */
 public final class HeldPermits {
     private final Map<Long, Map<Session, Long>> held = new HashMap<>();
+    private final UnansweredPermits unanswered = new UnansweredPermits();
+
+    /** Registers an acquire that is about to be sent, and whose caller does not wait for the reply. */
+    UnansweredPermits.Acquire asking(long semaphore, long permits) {
+        return unanswered.add(semaphore, permits);
+    }
+
+    /** Records the grant of such an acquire in one step, so that a release finds either the acquire or its permits. */
+    synchronized void took(
+            UnansweredPermits.Acquire asked, long semaphore, Session session, long permits, long revision) {
+        ended(asked);
+        took(semaphore, session, permits);
+        asked.grant.complete(new UnansweredPermits.Grant(revision, returned -> gaveBack(semaphore, session, returned)));
+    }
+
+    void ended(UnansweredPermits.Acquire asked) {
+        unanswered.remove(asked);
+    }
 
     synchronized void took(long semaphore, Session session, long permits) {
         held.computeIfAbsent(semaphore, absent -> new HashMap<>()).merge(session, permits, Long::sum);
@@ -34,9 +53,11 @@ public final class HeldPermits {
 
     /**
      * Removes the permits that are about to be released. Begins with those of current sessions, followed by those of
-     * lost ones.
+     * lost ones, and by those of unanswered acquires.
+     *
+     * @param released gets the revision of the release if it succeeds
      */
-    synchronized Returning returning(long semaphore, long permits) {
+    synchronized Returning returning(long semaphore, long permits, CompletableFuture<Long> released) {
         Map<Session, Long> sessions = held.getOrDefault(semaphore, Map.of());
         Map<Session, Long> current = new HashMap<>();
         long left = permits;
@@ -58,6 +79,7 @@ public final class HeldPermits {
         if (sessions.isEmpty()) {
             held.remove(semaphore);
         }
+        unanswered.claim(semaphore, left, released);
         return new Returning(current, expired);
     }
 

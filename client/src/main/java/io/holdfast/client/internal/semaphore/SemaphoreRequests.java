@@ -22,14 +22,39 @@ import org.jspecify.annotations.Nullable;
 record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor executor, HeldPermits held) {
 
     WaitCommand<@Nullable Void> acquire(int permits) {
-        return acquire(permits, WaitCommand.UNBOUNDED, null, null);
+        return acquire(permits, WaitCommand.UNBOUNDED, null, null, null);
     }
 
     WaitCommand<Boolean> tryAcquire(int permits, long timeoutNanos) {
-        return acquire(permits, timeoutNanos, true, false);
+        return acquire(permits, timeoutNanos, true, false, null);
     }
 
-    private <T extends @Nullable Object> WaitCommand<T> acquire(int permits, long timeoutNanos, T granted, T timedOut) {
+    CompletableFuture<@Nullable Void> acquireAsync(int permits) {
+        return this.<@Nullable Void>acquireAsync(permits, WaitCommand.UNBOUNDED, null, null);
+    }
+
+    CompletableFuture<Boolean> tryAcquireAsync(int permits, long timeoutNanos) {
+        return acquireAsync(permits, timeoutNanos, true, false);
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<T> acquireAsync(
+            int permits, long timeoutNanos, T granted, T timedOut) {
+        if (!owned) {
+            return executor.awaitAsync(acquire(permits, timeoutNanos, granted, timedOut, null));
+        }
+        UnansweredPermits.Acquire asked = held.asking(object.id(), checked(permits));
+        try {
+            CompletableFuture<T> result = executor.awaitAsync(acquire(permits, timeoutNanos, granted, timedOut, asked));
+            CompletableFuture<?> unused = result.whenComplete((value, error) -> held.ended(asked));
+            return result;
+        } catch (Throwable e) {
+            held.ended(asked);
+            throw e;
+        }
+    }
+
+    private <T extends @Nullable Object> WaitCommand<T> acquire(
+            int permits, long timeoutNanos, T granted, T timedOut, UnansweredPermits.@Nullable Acquire asked) {
         SemaphoreAcquire.Builder acquire = SemaphoreAcquire.newBuilder()
                 .setPermits(checked(permits))
                 .setOwnerTag(Thread.currentThread().getId());
@@ -43,7 +68,11 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
                 timedOut,
                 (reply, session) -> {
                     grantedIn.set(session);
-                    took(session, permits);
+                    if (asked == null) {
+                        took(session, permits);
+                    } else {
+                        held.took(asked, object.id(), session, permits, reply.getRevision());
+                    }
                     return granted;
                 },
                 unwanted -> giveBack(grantedIn.get(), permits));
@@ -69,10 +98,11 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
     }
 
     void release(int permits) {
-        HeldPermits.Returning returning = returning(checked(permits));
+        CompletableFuture<Long> revision = new CompletableFuture<>();
+        HeldPermits.Returning returning = returning(checked(permits), revision);
         if (returning.lost() < permits) {
             try {
-                executorFor(returning).execute(releaseCommand(permits - returning.lost()));
+                executorFor(returning).execute(releaseCommand(permits - returning.lost(), revision));
             } catch (Throwable e) {
                 undo(returning, e);
                 throw e;
@@ -82,11 +112,12 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
     }
 
     CompletableFuture<@Nullable Void> releaseAsync(int permits) {
-        HeldPermits.Returning returning = returning(checked(permits));
+        CompletableFuture<Long> revision = new CompletableFuture<>();
+        HeldPermits.Returning returning = returning(checked(permits), revision);
         CompletableFuture<@Nullable Void> released;
         try {
             released = returning.lost() < permits
-                    ? executorFor(returning).executeAsync(releaseCommand(permits - returning.lost()))
+                    ? executorFor(returning).executeAsync(releaseCommand(permits - returning.lost(), revision))
                     : CompletableFuture.completedFuture(null);
         } catch (Throwable e) {
             undo(returning, e);
@@ -121,8 +152,8 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
         }
     }
 
-    private HeldPermits.Returning returning(int permits) {
-        return owned ? held.returning(object.id(), permits) : HeldPermits.Returning.NOTHING;
+    private HeldPermits.Returning returning(int permits, CompletableFuture<Long> revision) {
+        return owned ? held.returning(object.id(), permits, revision) : HeldPermits.Returning.NOTHING;
     }
 
     private void requireNoneLost(HeldPermits.Returning returned) {
@@ -154,6 +185,13 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
                 command(SemaphoreCommand.newBuilder()
                         .setRelease(SemaphoreRelease.newBuilder().setPermits(permits))),
                 reply -> null);
+    }
+
+    private TypedCommand<@Nullable Void> releaseCommand(long permits, CompletableFuture<Long> revision) {
+        return new TypedCommand<>(releaseCommand(permits).command(), reply -> {
+            revision.complete(reply.getRevision());
+            return null;
+        });
     }
 
     private Command.Builder command(SemaphoreCommand.Builder semaphore) {
