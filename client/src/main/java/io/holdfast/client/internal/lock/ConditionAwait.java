@@ -35,7 +35,7 @@ final class ConditionAwait {
     private final SharedMutex facade;
     private final LockRequests lock;
     private final long owner;
-    /** Whether the client knew the hold when the call began. */
+    /** True if the client knew the hold when the call began. */
     private final boolean knewHold;
 
     /** The token of the hold before the wait, or {@link LockRequests#ANY_GRANT} as long as it is not known. */
@@ -150,8 +150,7 @@ final class ConditionAwait {
         LockHold held = holding;
         if (held == null) {
             held = lock.held(tag, acquired.getToken(), session);
-            // After a failure, an acquire that had to wait was most likely granted later, and its caller needs the
-            // lock.
+            // After a failure, an acquire that had to wait was most likely granted later, so its lock stays usable.
             if (ending == null || acquired.getTicket() == acquired.getToken()) {
                 suspend(held);
             }
@@ -172,8 +171,8 @@ final class ConditionAwait {
 
     /**
      * Releases the lock and its handles, because nobody waits for it any more. If the wait was not sent, the lock is
-     * still held, and is released now. Otherwise the cluster refuses that, and this method is called again when the lock
-     * is granted.
+     * still held, and is released now. Otherwise the cluster refuses that, and this method is called again when the
+     * lock is granted.
      */
     void giveBack() {
         ending = this::giveBack;
