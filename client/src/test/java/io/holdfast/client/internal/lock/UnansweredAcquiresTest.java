@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +30,12 @@ class UnansweredAcquiresTest {
             cluster.client().callbackExecutor(replies::add).connect();
     private SharedMutex lock = client.lock("lock");
     private SharedCondition condition = lock.condition("condition");
+
+    /** Runs the callbacks of the connection, so that the next one in the queue is a reply. */
+    @BeforeEach
+    void drain() throws InterruptedException {
+        read(client.semaphore("drain", 1).releaseAsync(1));
+    }
 
     @AfterEach
     void close() {
@@ -105,6 +112,7 @@ class UnansweredAcquiresTest {
         Runnable firstReply = replies.take();
         LockHandle next = read(second);
         firstReply.run();
+        assertThat(first).isDone();
         assertThat(first.join().isHeld()).isFalse();
         assertHoldsUntilClosed(next);
     }
@@ -143,6 +151,7 @@ class UnansweredAcquiresTest {
             others.release();
             LockHandle held = read(acquired);
             refusal.run();
+            assertThat(refused).isDone();
             assertThatThrownBy(refused::join).hasCauseExactlyInstanceOf(IllegalMonitorStateException.class);
             assertHoldsUntilClosed(held);
         }
