@@ -32,6 +32,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -392,6 +393,9 @@ public final class RaftNode implements AutoCloseable {
         snapshots.close();
         mark.close();
         server.getServerRpc().close(); // Ratis closes it last, and logs an error for each request until then
+        if (server.getLifeCycleState() == LifeCycle.State.RUNNING) { // otherwise the log may not be open
+            CacheEviction.stop(division);
+        }
         server.close();
     }
 }

@@ -189,4 +189,19 @@ class RatisFilesTest extends RatisTests {
             RatisMetrics.detach(member);
         }
     }
+
+    @Test
+    void evictionOfTheCache_canEndBeforeTheLogCloses() throws Exception {
+        group.start().commit(1, 1);
+        Thread eviction = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith(group.division.getMemberId() + "-cacheEviction"))
+                .findAny()
+                .orElseThrow();
+
+        CacheEviction.stop(group.division);
+
+        assertThat(eviction.isAlive()).isFalse();
+        group.server.close();
+        assertThat(group.division.getInfo().isAlive()).isFalse();
+    }
 }
