@@ -71,7 +71,8 @@ class DiskSpaceIT {
                 assertThat(stream.call(delete).hasDone()).isTrue();
             }
 
-            eventually("the values are gone", PATIENCE, () -> FileTrees.bytes(data) < logBytes(data) + VALUE_BYTES);
+            long rest = 3L * VALUE_BYTES; // the session keeps the replaced value as an outcome until it expires
+            eventually("the values are gone", PATIENCE, () -> FileTrees.bytes(data) < logBytes(data) + rest);
             assertThat(cluster.fatalErrors()).isEmpty();
         }
     }
