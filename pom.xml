@@ -24,23 +24,23 @@
   </developers>
 
   <modules>
-    <module>source-checks</module>
+    <module>tests/source-checks</module>
     <module>protocol</module>
-    <module>tls</module>
+    <module>modules/tls</module>
     <module>statemachine</module>
     <module>conf</module>
     <module>server</module>
     <module>client</module>
-    <module>test-cluster</module>
-    <module>contract-tests</module>
+    <module>modules/test-cluster</module>
+    <module>tests/contracts</module>
     <module>cli</module>
     <module>chaos-tests</module>
     <module>bench/driver</module>
     <module>bench</module>
-    <module>jackson</module>
-    <module>telemetry</module>
-    <module>bom</module>
-    <module>compatibility</module>
+    <module>modules/jackson</module>
+    <module>modules/telemetry</module>
+    <module>modules/bom</module>
+    <module>tests/compatibility</module>
   </modules>
 
   <properties>
