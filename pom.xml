@@ -27,6 +27,7 @@
     <module>tests/source-checks</module>
     <module>protocol</module>
     <module>modules/tls</module>
+    <module>tests/patches</module>
     <module>statemachine</module>
     <module>conf</module>
     <module>server</module>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
-import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
+import static io.holdfast.patches.SourcePatch.inStateMachine;
 
 import java.util.List;
 

@@ -4,6 +4,7 @@ package io.holdfast.chaos.gate;
 import io.holdfast.chaos.report.RunResult;
 import io.holdfast.chaos.run.ChaosRun;
 import io.holdfast.chaos.run.RunPlan;
+import io.holdfast.patches.SourcePatch;
 import io.holdfast.server.raft.FileTrees;
 import java.io.IOException;
 import java.io.PrintStream;

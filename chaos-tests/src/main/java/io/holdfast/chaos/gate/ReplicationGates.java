@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
-import static io.holdfast.chaos.gate.SourcePatch.inServer;
-import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
+import static io.holdfast.patches.SourcePatch.inServer;
+import static io.holdfast.patches.SourcePatch.inStateMachine;
 
+import io.holdfast.patches.SourcePatch;
 import java.util.List;
 import java.util.stream.Stream;
 

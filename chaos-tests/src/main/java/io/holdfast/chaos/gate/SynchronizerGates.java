@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
-import static io.holdfast.chaos.gate.SourcePatch.inServer;
-import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
+import static io.holdfast.patches.SourcePatch.inServer;
+import static io.holdfast.patches.SourcePatch.inStateMachine;
 
 import java.util.List;
 

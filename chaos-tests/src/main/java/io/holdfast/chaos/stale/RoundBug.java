@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.stale;
 
-import io.holdfast.chaos.gate.SourcePatch;
+import io.holdfast.patches.SourcePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.chaos.checker.Checker;
 import io.holdfast.chaos.part.Parts;
+import io.holdfast.patches.SourcePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap;
 
-import static io.holdfast.chaos.gate.SourcePatch.inServer;
-import static io.holdfast.chaos.gate.SourcePatch.inStateMachine;
+import static io.holdfast.patches.SourcePatch.inServer;
+import static io.holdfast.patches.SourcePatch.inStateMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.chaos.gate.SourcePatch;
 import io.holdfast.chaos.heap.load.Manner;
+import io.holdfast.patches.SourcePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

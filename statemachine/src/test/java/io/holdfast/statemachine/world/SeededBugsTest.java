@@ -3,6 +3,7 @@ package io.holdfast.statemachine.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.patches.SourcePatch;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -61,14 +62,14 @@ class SeededBugsTest {
     @ParameterizedTest
     @MethodSource("bugs")
     void bug_matchesItsSource(SeededBug bug) throws IOException {
-        assertThat(bug.source()).isNotEqualTo(bug.original());
+        assertThat(SourcePatch.apply(bug.patches())).isNotEmpty();
     }
 
     @Tag("nightly")
     @ParameterizedTest
     @MethodSource("bugs")
     @Execution(ExecutionMode.CONCURRENT)
-    void worlds_convict(SeededBug bug, @TempDir Path folder) throws ReflectiveOperationException {
+    void worlds_convict(SeededBug bug, @TempDir Path folder) throws IOException, ReflectiveOperationException {
         Class<?> world = bug.load(folder).loadClass(bug.world().getName());
         Method violated = world.getMethod("violated", long.class, int.class);
         Set<Invariant> seen = EnumSet.noneOf(Invariant.class);
