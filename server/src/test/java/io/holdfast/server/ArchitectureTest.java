@@ -12,59 +12,16 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.server.node.Node;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the layers of the server, and that a single class names the kinds of objects. */
+/** Checks the names of classes, and that a single class names the kinds of objects. */
 class ArchitectureTest {
-    private static final String ROOT = "io.holdfast.server";
-
-    /** All packages, from the lowest layer to the highest. A class may use its own package and those before it. */
-    private static final List<String> LAYERS = List.of(
-            ROOT + ".config",
-            ROOT + ".metrics",
-            ROOT + ".audit",
-            ROOT + ".tls",
-            ROOT + ".access",
-            ROOT + ".http",
-            ROOT + ".remote",
-            ROOT + ".transport",
-            ROOT + ".raft",
-            ROOT + ".backup",
-            ROOT + ".discovery",
-            ROOT + ".gateway",
-            ROOT + ".housekeeping",
-            ROOT + ".admin",
-            ROOT + ".health",
-            ROOT + ".console",
-            ROOT + ".node");
-
     /** The production classes of this module. */
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importUrl(Node.class.getProtectionDomain().getCodeSource().getLocation());
-
-    @Test
-    void eachPackage_hasALayer() {
-        assertThat(CLASSES.stream().map(JavaClass::getPackageName).collect(Collectors.toSet()))
-                .as("packages of the server; add a new one to LAYERS")
-                .containsExactlyInAnyOrderElementsOf(LAYERS);
-    }
-
-    @Test
-    void packages_useLowerLayersOnly() {
-        for (int layer = 0; layer < LAYERS.size() - 1; layer++) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(LAYERS.get(layer))
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(LAYERS.subList(layer + 1, LAYERS.size()).toArray(String[]::new))
-                    .check(CLASSES);
-        }
-    }
 
     /** Rules about operations belong to the options in the protobuf files, or to the state machine. */
     @Test

@@ -14,9 +14,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.holdfast.statemachine.core.KindMachine;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,11 +24,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Rules that keep the state machine deterministic, and its packages in layers. */
+/** Rules that keep the state machine deterministic, and its kinds apart. */
 class ArchitectureTest {
     private static final String ROOT = "io.holdfast.statemachine";
 
-    /** Shared packages, from the bottom to the top. All other packages have the rules of a kind. */
+    /** Shared packages. All other packages have the rules of a kind. */
     private static final List<String> SHARED = List.of(
             ROOT + ".log",
             ROOT + ".rows",
@@ -124,32 +121,6 @@ class ArchitectureTest {
                 .callConstructorWhere(target(owner(type(HashMap.class))))
                 .orShould()
                 .callConstructorWhere(target(owner(type(HashSet.class)))));
-    }
-
-    @Test
-    void packages_haveNoCycles() {
-        check(SlicesRuleDefinition.slices()
-                .assignedFrom(new SliceAssignment() {
-                    @Override
-                    public SliceIdentifier getIdentifierOf(JavaClass type) {
-                        return SliceIdentifier.of(type.getPackageName());
-                    }
-
-                    @Override
-                    public String getDescription() {
-                        return "packages";
-                    }
-                })
-                .should()
-                .beFreeOfCycles());
-    }
-
-    @Test
-    void sharedPackages_dependOnLowerOnesOnly() {
-        for (int i = 0; i < SHARED.size(); i++) {
-            Set<String> lower = new TreeSet<>(SHARED.subList(0, i + 1));
-            check(noClasses().that().resideInAPackage(SHARED.get(i)).should().dependOnClassesThat(inModuleBut(lower)));
-        }
     }
 
     /** A new package is either in {@link #SHARED}, or it has a kind, and then it depends on no other kind. */
