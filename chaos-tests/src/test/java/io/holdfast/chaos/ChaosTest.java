@@ -71,6 +71,7 @@ class ChaosTest {
     void everyKindOfObject_hasAWorkload() {
         assertThat(Arrays.stream(ObjectKind.values()).filter(kind -> kind != ObjectKind.UNKNOWN))
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                .as("kinds; each needs a class <Kind>Workload in the package workload")
                 .isSubsetOf(Parts.names(Workload.class));
     }
 }

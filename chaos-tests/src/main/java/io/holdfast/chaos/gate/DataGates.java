@@ -6,11 +6,11 @@ import static io.holdfast.patches.SourcePatch.inStateMachine;
 import java.util.List;
 
 /** Bugs in queues, values and lists. */
-final class DataGates {
+final class DataGates implements Gates {
 
     private static final String QUEUE = "queue/QueueEditor.java";
 
-    static final List<RedGate> ALL = List.of(
+    private static final List<RedGate> ALL = List.of(
             new RedGate(
                     "item-skipped",
                     "queue-loss",
@@ -80,5 +80,8 @@ final class DataGates {
                             "elements.insert(elements.size(), values);",
                             "elements.insert(elements.size() == 30 ? 0 : elements.size(), values);")));
 
-    private DataGates() {}
+    @Override
+    public List<RedGate> gates() {
+        return ALL;
+    }
 }

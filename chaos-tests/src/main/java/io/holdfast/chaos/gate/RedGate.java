@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
+import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.report.RunResult;
 import io.holdfast.chaos.run.ChaosRun;
 import io.holdfast.chaos.run.RunPlan;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Test of the suite itself: a bug in the nodes, and a run in which a rule must detect it.
@@ -32,8 +32,8 @@ public record RedGate(String name, String rule, String workload, String fault, L
 
     /** Returns all gates. */
     public static List<RedGate> all() {
-        return Stream.of(ReplicationGates.ALL, SynchronizerGates.ALL, DataGates.ALL)
-                .flatMap(List::stream)
+        return Parts.instances(Gates.class).stream()
+                .flatMap(group -> group.gates().stream())
                 .toList();
     }
 

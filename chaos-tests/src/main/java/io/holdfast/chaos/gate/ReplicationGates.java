@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Bugs in reads, sessions, the log and snapshots. */
-final class ReplicationGates {
+final class ReplicationGates implements Gates {
 
     /** Makes the leader answer queries from its own state, without the confirmation of a majority. */
     private static final List<SourcePatch> LOCAL_READS = List.of(
@@ -38,7 +38,7 @@ final class ReplicationGates {
                     "notLeader(context.directory().hint());",
                     "frame.getRequests().getRequestsList().forEach(window::add); window.pump();"));
 
-    static final List<RedGate> ALL = List.of(
+    private static final List<RedGate> ALL = List.of(
             new RedGate("read-without-quorum", "fresh-read", "pinned-read", "pause-leader", LOCAL_READS),
             new RedGate(
                     "read-from-expired-lease",
@@ -155,5 +155,8 @@ final class ReplicationGates {
                             "() -> { context.references().release(object); "
                                     + "context.references().release(object); });")));
 
-    private ReplicationGates() {}
+    @Override
+    public List<RedGate> gates() {
+        return ALL;
+    }
 }

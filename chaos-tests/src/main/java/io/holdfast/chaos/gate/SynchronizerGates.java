@@ -7,13 +7,13 @@ import static io.holdfast.patches.SourcePatch.inStateMachine;
 import java.util.List;
 
 /** Bugs in locks, semaphores, conditions, events, latches and barriers. */
-final class SynchronizerGates {
+final class SynchronizerGates implements Gates {
 
     private static final String LOCK = "lock/LockMachine.java";
     private static final String ACQUIRE = "case ACQUIRE -> acquire(context, object, lock,";
     private static final String SEMAPHORE = "semaphore/SemaphoreMachine.java";
 
-    static final List<RedGate> ALL = List.of(
+    private static final List<RedGate> ALL = List.of(
             new RedGate(
                     "lock-granted-twice",
                     "mutual-exclusion",
@@ -136,5 +136,8 @@ final class SynchronizerGates {
                     inStateMachine(
                             "barrier/RoundLifecycle.java", "setArrival(arrival)", "setArrival(Math.max(1, arrival))")));
 
-    private SynchronizerGates() {}
+    @Override
+    public List<RedGate> gates() {
+        return ALL;
+    }
 }

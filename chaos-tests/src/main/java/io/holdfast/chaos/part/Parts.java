@@ -22,6 +22,11 @@ public final class Parts {
 
     /** Returns a new instance of each part, in the order of the names. */
     public static <P extends Part> List<P> all(Class<P> type) {
+        return instances(type).stream().sorted(Comparator.comparing(Part::name)).toList();
+    }
+
+    /** Returns a new instance of each class whose name ends with that of the interface, in the order of these names. */
+    public static <P> List<P> instances(Class<P> type) {
         try {
             List<P> parts = new ArrayList<>();
             for (String name : classNames(type)) {
@@ -32,7 +37,6 @@ public final class Parts {
                     parts.add(type.cast(constructor.newInstance()));
                 }
             }
-            parts.sort(Comparator.comparing(Part::name));
             return parts;
         } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
             throw new IllegalStateException("cannot load the classes of " + type.getPackageName(), e);
@@ -75,6 +79,7 @@ public final class Parts {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(suffix + ".class"))
                     .map(name -> name.replace(".class", ""))
+                    .sorted()
                     .toList();
         }
     }

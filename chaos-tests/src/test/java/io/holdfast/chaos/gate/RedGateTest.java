@@ -19,7 +19,11 @@ class RedGateTest {
 
     @Test
     void everyRule_hasAGate() {
-        assertThat(RedGate.all()).extracting(RedGate::rule).hasSameElementsAs(Parts.names(Checker.class));
+        assertThat(RedGate.all()).extracting(RedGate::name).doesNotHaveDuplicates();
+        assertThat(RedGate.all())
+                .extracting(RedGate::rule)
+                .as("rules of the gates; add a class *Gates to the package gate")
+                .hasSameElementsAs(Parts.names(Checker.class));
     }
 
     @ParameterizedTest(name = "{index}")
