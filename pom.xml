@@ -33,6 +33,7 @@
     <module>server</module>
     <module>client</module>
     <module>modules/test-cluster</module>
+    <module>examples</module>
     <module>tests/contracts</module>
     <module>cli</module>
     <module>chaos-tests</module>
@@ -71,6 +72,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <gson.version>2.14.0</gson.version>
+    <h2.version>2.3.232</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
