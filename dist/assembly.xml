@@ -24,6 +24,7 @@
         <include>*.md</include>
         <include>LICENSE</include>
         <include>docs/**</include>
+        <include>examples/src/**</include>
         <include>conf/holdfast.yaml</include>
         <include>conf/*.options</include>
         <include>protocol/src/main/proto/**</include>

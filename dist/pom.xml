@@ -37,6 +37,22 @@
       <version>${picocli.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- The Javadoc needs the types that the optional modules use. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -68,6 +84,33 @@
               <classpathScope>compile</classpathScope>
               <commandlineArgs>-cp %classpath io.holdfast.cli.Main completion</commandlineArgs>
               <outputFile>${project.build.directory}/share/bash-completion/completions/holdfast</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>${maven-javadoc-plugin.version}</version>
+        <executions>
+          <!-- One set of pages for the public packages of all artifacts in holdfast-bom. -->
+          <execution>
+            <id>api</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>javadoc-no-fork</goal>
+            </goals>
+            <configuration>
+              <sourcepath>../client/src/main/java;../modules/test-cluster/src/main/java;../modules/jackson/src/main/java;../modules/telemetry/src/main/java</sourcepath>
+              <excludePackageNames>io.holdfast.client.internal.*</excludePackageNames>
+              <outputDirectory>${project.build.directory}/share</outputDirectory>
+              <doctitle>Holdfast ${project.version}</doctitle>
+              <windowtitle>Holdfast</windowtitle>
+              <doclint>all,-missing</doclint>
+              <notimestamp>true</notimestamp>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J${test.jit}</additionalJOption>
             </configuration>
           </execution>
         </executions>
