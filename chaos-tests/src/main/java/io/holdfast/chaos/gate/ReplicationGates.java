@@ -15,7 +15,7 @@ final class ReplicationGates implements Gates {
     private static final List<SourcePatch> LOCAL_READS = List.of(
             inServer(
                     "gateway/RequestRouter.java",
-                    "batcher.add(new GatewayRequest.QueryRequest(query, stream, bytes, share));",
+                    "batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share));",
                     """
                     stream.add(query.getId(), Leadership.state.answerStale(query, stream.identity.caller()).answer());
                     stream.flush();
@@ -34,9 +34,9 @@ final class ReplicationGates implements Gates {
                     .execute(endStreams);
             """),
             inServer(
-                    "gateway/SessionStream.java",
-                    "notLeader(context.directory().hint());",
-                    "frame.getRequests().getRequestsList().forEach(window::add); window.pump();"));
+                    "gateway/SessionCall.java",
+                    "stream.notLeader(context.directory.hint());",
+                    "frame.getRequests().getRequestsList().forEach(stream.window::add); stream.window.pump();"));
 
     private static final List<RedGate> ALL = List.of(
             new RedGate("read-without-quorum", "fresh-read", "pinned-read", "pause-leader", LOCAL_READS),
@@ -78,8 +78,8 @@ final class ReplicationGates implements Gates {
                     "transfer-leadership",
                     inServer(
                             "gateway/Leadership.java",
-                            "leases.restore(session, row.row().getTtl(), now);",
-                            "leases.restore(session, 0, now);")),
+                            "row.row(), now)",
+                            "row.row().toBuilder().setTtl(0).build(), now)")),
             new RedGate(
                     "log-not-synced",
                     "exactly-once",

@@ -112,8 +112,8 @@ class HeapBugsIT {
                         "of unsent-bytes-per-stream",
                         noWindow, // no request is taken from a client that does not read
                         inServer(
-                                "gateway/SessionStream.java",
-                                "unsentBytes() > FlowControl.UNSENT_BYTES_PER_STREAM",
+                                "gateway/FlowControl.java",
+                                "unsentBytes() > UNSENT_BYTES_PER_STREAM",
                                 "unsentBytes() < 0")),
                 BrokenBound.of(
                         "the unread results of all streams",

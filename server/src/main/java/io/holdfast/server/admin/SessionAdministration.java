@@ -28,7 +28,7 @@ record SessionAdministration(RaftNode raft, Gateway gateway) {
     EndSessionResponse end(long session) throws IOException {
         boolean exists = exists(session);
         if (exists) {
-            gateway.expire(raft.info().getCurrentTerm(), List.of(new SessionId(session)));
+            gateway.operators().expire(raft.info().getCurrentTerm(), List.of(new SessionId(session)));
             Polling.until(PATIENCE, () -> !exists(session), "the session " + session + " has not ended yet; try again");
         }
         return EndSessionResponse.newBuilder().setEnded(exists).build();

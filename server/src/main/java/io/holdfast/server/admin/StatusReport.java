@@ -63,7 +63,7 @@ final class StatusReport {
                 .setState(node.state())
                 .setServing(serving)
                 .setRelays(true)
-                .setConnections(gateway.connections())
+                .setConnections(gateway.streams().connections())
                 .addAllMembers(node.members())
                 .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
                 .setHeapMaxBytes(runtime.maxMemory())

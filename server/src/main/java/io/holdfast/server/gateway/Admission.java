@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses commands before they enter the log. The refusal replaces the operation there, so that the sequences of the
  * session have no gap, and the client receives the same refusal whenever it sends the command again.
  */
-final class Admission {
+public final class Admission {
     /** Commands with fewer bytes are below all limits but that of values: no limit of a count is lower. */
     private static final int SMALL_BYTES = 4_000;
 
@@ -45,7 +45,7 @@ final class Admission {
      * @param refusedBounds receives the name of the limit, for each refusal that has one
      * @param exists tests whether an object has a name; it is called only while a disk is low
      */
-    Admission(
+    public Admission(
             int maxValueBytes,
             Supplier<Optional<LowDisk>> lowDisk,
             Consumer<String> refusedBounds,
@@ -62,7 +62,7 @@ final class Admission {
      * Loads the descriptors and classes of all commands, which takes about 300 ms. Followers do not use them, so the
      * first command after a failover would otherwise wait for them.
      */
-    static void loadDescriptors() {
+    public static void loadDescriptors() {
         for (FieldDescriptor operation :
                 Command.getDescriptor().getOneofs().get(0).getFields()) {
             Object empty = Command.getDefaultInstance().getField(operation);
@@ -72,26 +72,26 @@ final class Admission {
     }
 
     /** Returns the command for the log: the command itself, or its refusal. */
-    Command admit(Command command) {
+    public Command admit(Command command) {
         Refusal refusal = refusal(command);
         return refusal == null ? command : refuse(command, refusal);
     }
 
     /** Returns the node because of which the state machine must refuse an admitted command that grows; or empty. */
-    String lowDisk() {
+    public String lowDisk() {
         Optional<LowDisk> low = lowDisk.get();
         return low.isPresent() && measuresGrowth() ? low.get().node() : "";
     }
 
     /** Counts a refusal that names a limit. */
-    void count(Refusal refusal) {
+    public void count(Refusal refusal) {
         if (!refusal.getBound().isEmpty()) {
             refusedBounds.accept(refusal.getBound());
         }
     }
 
     /** Returns the command for the log, with a refusal in place of its operation. */
-    Command refuse(Command command, Refusal refusal) {
+    public Command refuse(Command command, Refusal refusal) {
         count(refusal);
         return Command.newBuilder() // any other field may be one that a member does not know
                 .setSequence(command.getSequence())

@@ -56,7 +56,7 @@ final class BatchRoom {
             return append.item().hasExpire() ? Math.min(units, FairQueue.QUANTUM) : units;
         }
         int reading = request.isSlow() || request.isLast() ? SCARCE_COST : READ_COST;
-        return reading + (int) (answerBytes(request) / ANSWER_BYTES_PER_UNIT);
+        return reading + (int) (request.answerBytes() / ANSWER_BYTES_PER_UNIT);
     }
 
     /** Adds a request, or returns false if there is no room for it. The first request always has room. */
@@ -67,7 +67,7 @@ final class BatchRoom {
         requests.add(request);
         work += workOf(request);
         bytes += request.bytes();
-        answerBytes += answerBytes(request);
+        answerBytes += request.answerBytes();
         slowQueries += request.isSlow() ? 1 : 0;
         hasLast = request.isLast();
         return true;
@@ -78,7 +78,7 @@ final class BatchRoom {
                 && requests.size() < MAX_REQUESTS
                 && work < maxWork
                 && bytes + request.bytes() <= maxBytes
-                && answerBytes + answerBytes(request) <= MAX_ANSWER_BYTES
+                && answerBytes + request.answerBytes() <= MAX_ANSWER_BYTES
                 && (slowQueries < MAX_SLOW_QUERIES || !request.isSlow());
     }
 
@@ -87,15 +87,6 @@ final class BatchRoom {
             return estimates.of(append.item());
         }
         return request instanceof GatewayRequest.SessionOpening opening ? estimates.of(opening.item()) : 0;
-    }
-
-    /**
-     * Returns the estimated size of the answer to a query; 0 for other requests. The outcomes of commands count as work
-     * of the entry.
-     */
-    private static long answerBytes(GatewayRequest request) {
-        WindowShare share = request.share();
-        return share != null && request instanceof GatewayRequest.QueryRequest ? share.cost() : 0;
     }
 
     /** Returns the requests that were added, in order. */

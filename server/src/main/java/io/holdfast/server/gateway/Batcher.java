@@ -4,11 +4,13 @@ package io.holdfast.server.gateway;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A batch that only reads needs no entry ({@code docs/design/reads.md}). It is alone in flight, so its queries keep
  * their order with commands.
  */
-final class Batcher implements AutoCloseable {
+public final class Batcher implements AutoCloseable {
     /**
      * Maximum of entries in flight while the next batch is not full: one is applied while the other is replicated. An
      * entry costs the cluster far more than a command in it, so more and smaller entries lower the throughput.
@@ -29,7 +31,7 @@ final class Batcher implements AutoCloseable {
     private static final int MAX_IN_FLIGHT_UNTIL_FULL = 2;
 
     private final Leadership leadership;
-    private final GatewayMetrics metrics;
+    private final BatchMetrics metrics;
     private final int maxInFlight;
     private final int maxBytes;
     private final String name;
@@ -58,12 +60,20 @@ final class Batcher implements AutoCloseable {
     private int inFlight;
     private boolean closed;
 
+    /** Contents of one entry. It receives the results of the entry, as the listener of its {@link LogBatch}. */
+    public interface Batch {
+        void add(GatewayRequest request);
+
+        /** Returns the batch for the log, with the cluster version, the current log time and the current budget of work. */
+        LogBatch toBatch(int version);
+    }
+
     /** Batch for the log of the current term, and the shares of windows to release after the batch is applied. */
     private record Filled(ReplicatedLog log, LogBatch batch, List<WindowShare> shares, boolean isEntry) {}
 
-    Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, GatewayMetrics metrics) {
+    public Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, MeterRegistry registry) {
         this.leadership = leadership;
-        this.metrics = metrics;
+        this.metrics = new BatchMetrics(registry, leadership.pace());
         this.maxInFlight = maxInFlight;
         this.maxBytes = maxBytes;
         this.name = name;
@@ -71,15 +81,15 @@ final class Batcher implements AutoCloseable {
         this.queue = new FairQueue<>(request -> BatchRoom.cost(estimates, request), GatewayRequest::bytes);
     }
 
-    /** Starts the thread that appends. The delivery receives the results of the entries. */
-    void start(ResultDelivery delivery) {
-        Thread thread = new Thread(() -> run(delivery), name);
+    /** Starts the thread that appends. The function returns an empty batch for each entry. */
+    public void start(Function<LeaderTerm, Batch> batches) {
+        Thread thread = new Thread(() -> run(batches), name);
         thread.setDaemon(true);
         thread.start();
     }
 
     /** Adds a request. It is appended when its lane has its turn. */
-    synchronized void add(GatewayRequest request) {
+    public synchronized void add(GatewayRequest request) {
         enqueue(request);
         if (!held) {
             wake();
@@ -97,7 +107,7 @@ final class Batcher implements AutoCloseable {
     }
 
     /** Adds a request that causes no entry. It keeps its place in its lane, and waits for the next entry. */
-    synchronized void addLazily(GatewayRequest.Append request) {
+    public synchronized void addLazily(GatewayRequest.Append request) {
         enqueue(request);
     }
 
@@ -107,12 +117,12 @@ final class Batcher implements AutoCloseable {
     }
 
     /** Sends the requests and callbacks that wait for the next batch. */
-    synchronized void flush() {
+    public synchronized void flush() {
         wake();
     }
 
     /** Appends an entry, even an empty one. */
-    synchronized void pulse() {
+    public synchronized void pulse() {
         entryDue = true;
         wake();
     }
@@ -124,7 +134,7 @@ final class Batcher implements AutoCloseable {
      *     are applied
      * @param isUnfinished whether later entries must continue any work
      */
-    synchronized void entryApplied(boolean isBehind, boolean isUnfinished) {
+    public synchronized void entryApplied(boolean isBehind, boolean isUnfinished) {
         boolean isReleased = held && !isBehind;
         held = isBehind;
         entryDue |= isUnfinished;
@@ -134,21 +144,21 @@ final class Batcher implements AutoCloseable {
     }
 
     /** Returns whether requests or callbacks wait for the next entry. */
-    synchronized boolean isWaiting() {
+    public synchronized boolean isWaiting() {
         return !queue.isEmpty() || !callbacks.isEmpty();
     }
 
     /** Returns whether no entry is in flight or about to be appended. Requests that cause no entry may still wait. */
-    synchronized boolean isIdle() {
+    public synchronized boolean isIdle() {
         return inFlight == 0 && !due;
     }
 
-    synchronized long queuedBytes() {
+    public synchronized long queuedBytes() {
         return queue.bytes();
     }
 
     /** Returns the bytes of the session's requests that are in no entry yet. */
-    synchronized long queuedBytes(SessionId session) {
+    public synchronized long queuedBytes(SessionId session) {
         return queue.bytes(session);
     }
 
@@ -158,12 +168,12 @@ final class Batcher implements AutoCloseable {
     }
 
     /** Returns whether the session has less than its share of the requests that wait. */
-    synchronized boolean hasRoom(SessionId session) {
+    public synchronized boolean hasRoom(SessionId session) {
         return queue.hasRoom(session);
     }
 
     /** Drops all requests and callbacks that are in no entry yet. */
-    synchronized void clear() {
+    public synchronized void clear() {
         queue.clear();
         callbacks.clear();
         queuedForEntry = 0;
@@ -192,9 +202,9 @@ final class Batcher implements AutoCloseable {
         return inFlight < maxInFlight && (isFull || inFlight < MAX_IN_FLIGHT_UNTIL_FULL);
     }
 
-    private void run(ResultDelivery delivery) {
+    private void run(Function<LeaderTerm, Batch> batches) {
         try {
-            for (Filled next = next(delivery); next != null; next = next(delivery)) {
+            for (Filled next = next(batches); next != null; next = next(batches)) {
                 append(next);
             }
         } catch (InterruptedException e) {
@@ -238,13 +248,13 @@ final class Batcher implements AutoCloseable {
         entry.shares().forEach(WindowShare::release);
     }
 
-    private synchronized @Nullable Filled next(ResultDelivery delivery) throws InterruptedException {
+    private synchronized @Nullable Filled next(Function<LeaderTerm, Batch> batches) throws InterruptedException {
         LeaderTerm term = awaitTurn();
         if (term == null) {
             return null;
         }
         boolean needsEntry = needsEntry();
-        RequestBatch next = new RequestBatch(term, delivery);
+        Batch next = batches.apply(term);
         List<WindowShare> shares = fill(next);
         LogBatch batch = next.toBatch(leadership.version());
         // Queries must find the effects of timers that are due, for example of an expiry.
@@ -258,7 +268,7 @@ final class Batcher implements AutoCloseable {
     }
 
     /** Moves the callbacks and the next requests to a batch, and returns the shares of these requests. */
-    private List<WindowShare> fill(RequestBatch next) {
+    private List<WindowShare> fill(Batch next) {
         for (var each = callbacks.iterator(); each.hasNext(); each.remove()) { // clear() would visit the whole table
             next.add(each.next());
         }

@@ -37,7 +37,7 @@ public final class ClientConnection {
     }
 
     /** Closes the connection some moments later, so that a client that reads by then receives a last status. */
-    void close() {
+    public void close() {
         close.run();
     }
 
@@ -78,7 +78,7 @@ public final class ClientConnection {
     }
 
     /** Notes that the client needs no credentials, or has shown valid ones. */
-    void trust() {
+    public void trust() {
         trusted = true;
     }
 

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  *
  * <p>One thread calls {@link #tick}. The other methods are safe for any thread.
  */
-final class Confirmations {
+public final class Confirmations {
     /** Time for which a keep-alive waits for its batch alone. */
     static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -65,7 +65,7 @@ final class Confirmations {
     }
 
     /** @param nanoTime the clock, as {@link System#nanoTime} */
-    Confirmations(LongSupplier nanoTime) {
+    public Confirmations(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -74,7 +74,7 @@ final class Confirmations {
      *
      * @return the callback for the next batch
      */
-    Runnable add(LeaderTerm term, Runnable action) {
+    public Runnable add(LeaderTerm term, Runnable action) {
         Waiting added = new Waiting(term, action);
         waiting.add(added);
         return added::confirm;
@@ -84,7 +84,7 @@ final class Confirmations {
      * Adds such an action, and passes its callback to the batcher. The callback leaves the batcher at the first tick
      * after a round has confirmed it or its stream has closed, so callbacks do not pile up while no batch commits.
      */
-    void add(LeaderTerm term, Batcher batcher, BooleanSupplier isStreamClosed, Runnable action) {
+    public void add(LeaderTerm term, Batcher batcher, BooleanSupplier isStreamClosed, Runnable action) {
         Waiting added = new Waiting(term, action);
         GatewayRequest.CommitCallback callback = new GatewayRequest.CommitCallback(added::confirm);
         added.isAbandoned = isStreamClosed;
@@ -94,12 +94,12 @@ final class Confirmations {
     }
 
     /** Returns the time that confirmations have taken recently, rounded down to 100 ms. */
-    int recentMillis() {
+    public int recentMillis() {
         return (int) (TimeUnit.NANOSECONDS.toMillis(recentNanos) / STEP_MILLIS * STEP_MILLIS);
     }
 
     /** Begins a round if a keep-alive is overdue, and no round is in progress. */
-    void tick(LeaderTerm term) {
+    public void tick(LeaderTerm term) {
         long longest = longestNanos.getAndSet(-1);
         if (longest >= 0) {
             recentNanos = (3 * recentNanos + longest) / 4; // a single pause must not delay the next failover for long
@@ -116,7 +116,7 @@ final class Confirmations {
     }
 
     /** Drops the keep-alives that wait, because their streams end. */
-    void clear() {
+    public void clear() {
         waiting.clear();
     }
 }

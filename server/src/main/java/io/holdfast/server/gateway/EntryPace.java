@@ -17,7 +17,7 @@ public final class EntryPace {
     /** Target for the time to apply one entry. The longest ones take twice as long, with a collection of garbage. */
     static final long ENTRY_NANOS = 20_000_000;
     /** Maximum budget in units of work, for units that take as long as on an idle machine. */
-    static final int MOST_UNITS = 20_000;
+    public static final int MOST_UNITS = 20_000;
     /** Minimum budget. With a smaller one, writing and syncing an entry would take longer than applying it. */
     static final int LEAST_UNITS = 2_000;
     /**
@@ -47,7 +47,7 @@ public final class EntryPace {
     }
 
     /** Returns the estimates of how many items fit into the budget. */
-    WorkEstimates estimates() {
+    public WorkEstimates estimates() {
         return estimates;
     }
 

@@ -21,12 +21,12 @@ import java.util.function.ToIntFunction;
  *
  * @param <T> type of the requests
  */
-final class FairQueue<T> {
+public final class FairQueue<T> {
     /** Units of cost for one turn: a few small commands. */
     static final int QUANTUM = 128;
 
     /** Number of requests that each lane has room for, however many lanes there are. */
-    static final int SHORT_LANE = 32;
+    public static final int SHORT_LANE = 32;
 
     /** Number of requests that the longer lanes have room for, in equal shares: four full batches. */
     static final int SHARED_ROOM = 4_096;

@@ -16,13 +16,13 @@ import java.util.function.Predicate;
 /** Limits the memory of all streams of a node: requests that wait, and results that clients have not read. */
 final class FlowControl {
     /** Bytes of unsent results above which a stream is ended. */
-    static final long UNSENT_BYTES_PER_STREAM = 16L << 20;
+    private static final long UNSENT_BYTES_PER_STREAM = 16L << 20;
 
     /** Name of the limit {@link #UNSENT_BYTES_PER_STREAM} in metrics and messages. */
-    static final String UNSENT_PER_STREAM = "unsent-bytes-per-stream";
+    private static final String UNSENT_PER_STREAM = "unsent-bytes-per-stream";
 
-    static final String UNSENT = "limits.unsent-bytes";
-    static final String QUEUED = "limits.queued-bytes";
+    private static final String UNSENT = "limits.unsent-bytes";
+    private static final String QUEUED = "limits.queued-bytes";
 
     /** Time without reading results after which a client is stalled. */
     private static final long STALLED_NANOS = 2_000_000_000;
@@ -124,6 +124,17 @@ final class FlowControl {
                     stream.request();
                 }
             });
+        }
+    }
+
+    /** Ends slow streams. This is called for each result, because the results of one entry may be larger than the heap. */
+    void endIfSlow(SessionStream stream) {
+        endSlowReaders();
+        if (stream.unsentBytes() > UNSENT_BYTES_PER_STREAM) {
+            stream.endSlow(
+                    UNSENT_PER_STREAM,
+                    "The client has not read " + stream.unsentBytes() + " bytes of its results; the limit is "
+                            + UNSENT_BYTES_PER_STREAM + ". Read results faster, or request less at once.");
         }
     }
 

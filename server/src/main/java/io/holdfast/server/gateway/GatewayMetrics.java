@@ -2,16 +2,11 @@
 package io.holdfast.server.gateway;
 
 import io.holdfast.protocol.v1.SessionEnded;
-import io.holdfast.server.metrics.LatencyTimers;
 import io.holdfast.server.metrics.LimitMetrics;
-import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
-import java.util.concurrent.TimeUnit;
 
 /** Metrics of the gateway. */
 public final class GatewayMetrics {
@@ -20,9 +15,6 @@ public final class GatewayMetrics {
     private final Counter closed;
     private final Counter expired;
     private final Counter lost;
-    private final DistributionSummary batchItems;
-    private final DistributionSummary batchBytes;
-    private final Timer commits;
     private final LimitMetrics limits;
 
     private final Counter slowStreams;
@@ -43,40 +35,15 @@ public final class GatewayMetrics {
         closed = sessionCounter(registry, "closed", "Sessions that their clients have closed");
         expired = sessionCounter(registry, "expired", "Sessions that have expired");
         lost = sessionCounter(registry, "lost", "Sessions that their clients have reported as lost");
-        batchItems = DistributionSummary.builder("holdfast.batch.items")
-                .description("Items in one log entry")
-                .serviceLevelObjectives(1, 4, 16, 64, 256, 1024)
-                .register(registry);
-        batchBytes = DistributionSummary.builder("holdfast.batch.bytes")
-                .description("Bytes of one log entry")
-                .serviceLevelObjectives(1 << 8, 1 << 12, 1 << 16, 1 << 20)
-                .baseUnit("bytes")
-                .register(registry);
-        commits = LatencyTimers.register(
-                registry, "holdfast.commit", "Time from appending a log entry until it is" + " applied");
+    }
+
+    public MeterRegistry registry() {
+        return registry;
     }
 
     /** Returns the metrics of the limits of the node. */
     public LimitMetrics limits() {
         return limits;
-    }
-
-    void watch(EntryPace pace) {
-        Gauge.builder("holdfast.apply.budget", pace, EntryPace::units)
-                .description("Budget of work of the next log entry; less than " + EntryPace.MOST_UNITS
-                        + " while the processor is busy")
-                .register(registry);
-    }
-
-    /** Records the size of a batch that is about to be appended. */
-    void appending(LogBatch batch) {
-        batchItems.record(batch.entry().getItemsCount());
-        batchBytes.record(batch.getContent().size());
-    }
-
-    /** Records the time from appending a batch until it was applied. */
-    void applied(long nanos) {
-        commits.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     RequestMetrics requests() {

@@ -3,17 +3,16 @@ package io.holdfast.server.gateway;
 
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.ValueParts;
-import io.holdfast.protocol.v1.Query;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogItem;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Request that waits for a position in the log. The requests of one {@linkplain #lane lane} keep their order. */
-sealed interface GatewayRequest {
+public interface GatewayRequest {
     /** Lane of the requests of operators, and of the node itself. */
     Object NODE = new Object();
 
@@ -37,11 +36,16 @@ sealed interface GatewayRequest {
 
     /** Returns whether this request needs a log entry. Other requests need only a confirmed leader. */
     default boolean needsEntry() {
-        return !(this instanceof QueryRequest || this instanceof StateRead || this instanceof CommitCallback);
+        return !(this instanceof StateRead || this instanceof CommitCallback);
     }
 
     /** Returns the bytes that count against the limits of a batch and of the queue. */
     int bytes();
+
+    /** Returns the estimated size of the answer to a query; else 0. The outcomes of commands count as work of the entry. */
+    default long answerBytes() {
+        return 0;
+    }
 
     /** Returns the share of a window to release after this request is applied; null if there is none. */
     default @Nullable WindowShare share() {
@@ -56,15 +60,15 @@ sealed interface GatewayRequest {
         /** Bytes that a part of a value adds. Followers parse all items of an entry, whatever its budget of work. */
         private static final int PART_BYTES = 12;
 
-        Append(LogItem item, int bytes) {
+        public Append(LogItem item, int bytes) {
             this(item, bytes, null);
         }
 
-        static Append of(LogItem item) {
+        public static Append of(LogItem item) {
             return new Append(item, item.getSerializedSize());
         }
 
-        static Append of(LogItem item, WindowShare share) {
+        public static Append of(LogItem item, WindowShare share) {
             int bytes = item.getSerializedSize();
             int parts =
                     bytes < COUNTED_BYTES ? 0 : ValueParts.in(item.getCommand().getCommand());
@@ -86,8 +90,12 @@ sealed interface GatewayRequest {
         }
     }
 
-    /** Appends an item that opens a session for a stream. */
-    record SessionOpening(LogItem item, SessionStream stream) implements GatewayRequest {
+    /**
+     * Appends an item that opens a session.
+     *
+     * @param begin is called when the request has its turn, and returns false if the session is no longer needed
+     */
+    record SessionOpening(LogItem item, BooleanSupplier begin) implements GatewayRequest {
         @Override
         public Object lane() {
             return new Object();
@@ -107,48 +115,6 @@ sealed interface GatewayRequest {
         @Override
         public int bytes() {
             return item.getSerializedSize();
-        }
-    }
-
-    /** Answers a query from the state at its position. */
-    record QueryRequest(
-            Query query,
-            SessionStream stream,
-            int bytes,
-            @Nullable WindowShare share) implements GatewayRequest {
-        QueryRequest(Query query, SessionStream stream, int bytes) {
-            this(query, stream, bytes, null);
-        }
-
-        @Override
-        public Object lane() {
-            return Objects.requireNonNull(stream.session());
-        }
-
-        @Override
-        public boolean isSlow() {
-            return SlowQueries.contains(query);
-        }
-    }
-
-    /** Opens a cursor on the state at its position. */
-    record CursorRequest(
-            long id,
-            SessionStream stream,
-            int bytes,
-            @Nullable WindowShare share) implements GatewayRequest {
-        CursorRequest(long id, SessionStream stream, int bytes) {
-            this(id, stream, bytes, null);
-        }
-
-        @Override
-        public Object lane() {
-            return Objects.requireNonNull(stream.session());
-        }
-
-        @Override
-        public boolean isLast() {
-            return true;
         }
     }
 
@@ -172,7 +138,7 @@ sealed interface GatewayRequest {
             Consumer<ReadContext> reader,
             @Nullable SessionId after,
             @Nullable WindowShare share) implements GatewayRequest {
-        StateRead(Consumer<ReadContext> reader) {
+        public StateRead(Consumer<ReadContext> reader) {
             this(reader, null, null);
         }
 

@@ -43,6 +43,11 @@ final class KeepAliveReceiver {
 
         boolean isClosed();
 
+        /** Returns whether its keep-alives arrive over that stream of the session. */
+        default boolean isPartOf(SessionStream stream) {
+            return false;
+        }
+
         /** Answers a confirmed keep-alive. It must not block. */
         void answer(long nonce);
     }
@@ -52,18 +57,16 @@ final class KeepAliveReceiver {
      * @param streamOf returns the stream of a session on this node; empty if it has none
      */
     KeepAliveReceiver(
-            Batcher batcher,
+            LeaderLog log,
             UnopenedStreams unopened,
-            Leadership leadership,
-            Confirmations confirmations,
             Notices notices,
             Function<SessionId, Optional<SessionStream>> streamOf) {
         this.streamOf = streamOf;
-        this.confirmations = confirmations;
+        this.confirmations = log.confirmations();
         this.notices = notices;
-        this.batcher = batcher;
+        this.batcher = log.batcher();
         this.unopened = unopened;
-        this.leadership = leadership;
+        this.leadership = log.leadership();
     }
 
     /** Accepts a new stream. Its first message must contain the key of a session. */
@@ -134,14 +137,14 @@ final class KeepAliveReceiver {
                 confirmed(now, session, source, nonce);
             });
         }
-        streamOf.apply(session).ifPresent(stream -> notices.keepAlive(stream, source.equals(stream)));
+        streamOf.apply(session).ifPresent(stream -> notices.keepAlive(stream, source.isPartOf(stream)));
     }
 
     /**
      * Answers a keep-alive, unless the session has lost its connection or the leader has proposed the session's end.
      */
     private static void confirmed(LeaderTerm now, SessionId session, Source source, long nonce) {
-        if (now.leases().isConnected(session)) {
+        if (now.leases().mayAnswer(session)) {
             source.answer(nonce);
         }
     }

@@ -3,6 +3,8 @@ package io.holdfast.server.gateway;
 
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LeadershipListener;
 import io.holdfast.server.raft.ReplicatedLog;
 import io.holdfast.statemachine.Kernel;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Safe for any thread.
  */
-final class Leadership implements LeadershipListener {
+public final class Leadership implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
     private final String node;
@@ -43,24 +45,22 @@ final class Leadership implements LeadershipListener {
     /**
      * Creates the leadership of a node that does not lead yet.
      *
-     * @param graceNanos time after which the leader ends a session without a connection
      * @param endStreams ends the streams that are open now, and drops the requests that are in no entry; must not block
      */
-    Leadership(String node, long graceNanos, SessionLimit sessionLimit, Runnable endStreams) {
-        this.node = node;
-        this.graceNanos = graceNanos;
-        this.sessionLimit = sessionLimit;
+    public Leadership(NodeConfig config, LimitMetrics metrics, Runnable endStreams) {
+        this.node = config.self().name();
+        this.graceNanos = config.sessions().grace().toNanos();
+        this.sessionLimit = new SessionLimit(config.limits().counts().sessions(), this::openSessions, metrics);
         this.endStreams = endStreams;
     }
 
     /** Returns the state of the term in which this node leads; null if it does not lead. */
-    @Nullable
-    LeaderTerm current() {
+    public @Nullable LeaderTerm current() {
         return current;
     }
 
     /** Returns the cluster version of the next entry. It does not decrease within a term. */
-    int version() {
+    public int version() {
         LeaderTerm now = current;
         return Math.max(
                 agreedVersion.get(),
@@ -69,8 +69,10 @@ final class Leadership implements LeadershipListener {
 
     /**
      * Notes that all members agree to a version, unless the term has ended. The next entry raises the cluster to it.
+     *
+     * @param term the term in which all members have agreed; 0 while the cluster forms
      */
-    void raiseVersion(long term, int agreed) {
+    public void raiseVersion(long term, int agreed) {
         synchronized (lock) {
             LeaderTerm now = current;
             if (term == (now == null ? 0 : now.term()) && agreed > version()) {
@@ -78,6 +80,15 @@ final class Leadership implements LeadershipListener {
                 agreedVersion.set(agreed);
             }
         }
+    }
+
+    private long openSessions() {
+        LeaderTerm now = current;
+        return now == null ? 0 : now.kernel().sessionCount();
+    }
+
+    public SessionLimit sessionLimit() {
+        return sessionLimit;
     }
 
     /** Returns the pace of the entries, which all terms of this node share. */
@@ -89,7 +100,7 @@ final class Leadership implements LeadershipListener {
      * Returns the number of the current generation of streams. A stream belongs to the generation in which it sent
      * Hello. It receives no answers in a later one: a command before the query may have been lost with a batch.
      */
-    long generation() {
+    public long generation() {
         return generation.get();
     }
 
@@ -104,11 +115,9 @@ final class Leadership implements LeadershipListener {
             sessionLimit.clear();
             SessionLeases leases = new SessionLeases(graceNanos);
             long now = System.nanoTime();
-            rows.stream().filter(row -> !row.row().getEnding()).forEach(row -> {
-                SessionId session = new SessionId(row.key().number(0));
-                leases.restore(session, row.row().getTtl(), now);
-                leases.setOwner(session, row.row());
-            });
+            rows.stream()
+                    .filter(row -> !row.row().getEnding())
+                    .forEach(row -> leases.restore(new SessionId(row.key().number(0)), row.row(), now));
             current = new LeaderTerm(term, kernel, log, new LogClock(kernel.logTime()), leases, pace);
             LOG.info("leadership gained node={} term={} sessions={}", node, term, rows.size());
         }
@@ -133,13 +142,13 @@ final class Leadership implements LeadershipListener {
      * Ends the streams that are open now. Streams that are opened later belong to the next generation, and may be those
      * of the next term in which this node leads.
      */
-    void endStreams() {
+    public void endStreams() {
         generation.incrementAndGet();
         endStreams.run();
     }
 
-    /** Gives up leadership, and ignores terms that begin later. */
-    void stop() {
+    /** Gives up leadership, so that all clients are referred to the leader, and ignores terms that begin later. */
+    public void stop() {
         LeaderTerm now;
         synchronized (lock) {
             stopping = true;

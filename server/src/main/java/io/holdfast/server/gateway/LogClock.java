@@ -9,7 +9,7 @@ public final class LogClock {
     private final long base;
     private final long since = System.nanoTime();
 
-    LogClock(long base) {
+    public LogClock(long base) {
         this.base = base;
     }
 

@@ -20,6 +20,7 @@ final class Notices {
 
     private final ClusterDirectory directory;
     private final Confirmations confirmations;
+    private final FlowControl flow;
     private final Map<SessionStream, Listener> listeners = new ConcurrentHashMap<>();
     private final Set<Listener> waiting = ConcurrentHashMap.newKeySet();
     private volatile Notice current = Notice.getDefaultInstance();
@@ -38,7 +39,8 @@ final class Notices {
         }
     }
 
-    Notices(ClusterDirectory directory, Confirmations confirmations) {
+    Notices(ClusterDirectory directory, Confirmations confirmations, FlowControl flow) {
+        this.flow = flow;
         this.directory = directory;
         this.confirmations = confirmations;
     }
@@ -103,7 +105,7 @@ final class Notices {
         synchronized (listener) { // so that older facts cannot overtake newer ones
             Notice facts = current;
             long received = stream.identity.receivedBytes();
-            boolean isBusy = received - listener.receivedBytes >= PROGRESS_BYTES || stream.isPaused();
+            boolean isBusy = received - listener.receivedBytes >= PROGRESS_BYTES || flow.isPaused(stream);
             boolean hasChanged = !facts.equals(listener.sent);
             listener.receivedBytes = received;
             listener.sent = facts;

@@ -147,7 +147,7 @@ final class OpenCursors implements AutoCloseable {
      *
      * @param isFirst whether these are the first deferred queries of their batch
      */
-    void answerAll(StateCursor cursor, List<GatewayRequest.QueryRequest> queries, boolean isFirst) {
+    void answerAll(StateCursor cursor, List<StreamRequest.QueryRequest> queries, boolean isFirst) {
         int batches = isFirst ? 1 : 0;
         List<WindowShare> shares = queries.stream()
                 .map(GatewayRequest::share)

@@ -13,12 +13,12 @@ import java.util.OptionalLong;
  *
  * <p>This is the only class of the server that names the kinds of objects. The compiler asks for each new kind here.
  */
-final class Operations {
+public final class Operations {
     private Operations() {}
 
     /** Function of an operation. */
     @FunctionalInterface
-    interface OperationFunction {
+    public interface OperationFunction {
         /**
          * Returns the result for an operation.
          *
@@ -34,7 +34,7 @@ final class Operations {
      *
      * @param withoutValues result for commands whose results contain no values, so that they are small
      */
-    static int apply(Command command, int withoutValues, OperationFunction function) {
+    public static int apply(Command command, int withoutValues, OperationFunction function) {
         int kind = command.getOperationCase().getNumber();
         return switch (command.getOperationCase()) {
             case VALUE -> {
@@ -67,7 +67,7 @@ final class Operations {
      *
      * @param withoutValues result for queries whose answers contain no values, so that they are small
      */
-    static int apply(Query query, int withoutValues, OperationFunction function) {
+    public static int apply(Query query, int withoutValues, OperationFunction function) {
         int kind = query.getQuestionCase().getNumber();
         return switch (query.getQuestionCase()) {
             case VALUE -> {
@@ -100,14 +100,14 @@ final class Operations {
     }
 
     /** Returns the lock whose release a command forces; empty for other commands. */
-    static OptionalLong forcedLock(Command command) {
+    public static OptionalLong forcedLock(Command command) {
         return command.getLock().hasForceRelease()
                 ? OptionalLong.of(command.getLock().getObject())
                 : OptionalLong.empty();
     }
 
     /** Returns whether the lock of a forced release was held; empty for the replies of other commands. */
-    static Optional<Boolean> wasForcedLockHeld(Reply reply) {
+    public static Optional<Boolean> wasForcedLockHeld(Reply reply) {
         return reply.getLock().hasForced()
                 ? Optional.of(reply.getLock().getForced().getWasHeld())
                 : Optional.empty();

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import com.google.common.collect.Lists;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.log.CollectGarbage;
+import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.MarkState;
 import io.holdfast.statemachine.log.UserRequest;
@@ -16,12 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Appends the requests of operators to the log. Each future completes when an entry has done the request. If leadership
+ * Appends the requests of operators, and the expiry of sessions, to the log. Each future completes when an entry has done the request. If leadership
  * is lost before, it fails with an {@link IllegalStateException}; the request may be done or not. Safe for any thread.
  */
 public final class OperatorRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorRequests.class);
+
+    /** Sessions that one item of the log ends: an entry ends between two items, not within one. */
+    private static final int SESSIONS_PER_ITEM = 500;
+
     /** Rows for about one millisecond of each entry. An idle leader collects about 100,000 rows a second. */
     private static final int GARBAGE_ROWS_PER_ENTRY = 1_000;
 
@@ -38,7 +48,7 @@ public final class OperatorRequests {
     /** Requests that are applied, and wait for the end of a revocation. */
     private final Map<Long, Outcome> decided = new ConcurrentHashMap<>();
 
-    OperatorRequests(Batcher batcher, Leadership leadership) {
+    public OperatorRequests(Batcher batcher, Leadership leadership) {
         this.batcher = batcher;
         this.leadership = leadership;
     }
@@ -83,6 +93,33 @@ public final class OperatorRequests {
         return outcome;
     }
 
+    /**
+     * Proposes the end of expired sessions.
+     *
+     * @param sessions at least one
+     */
+    public void expire(long term, List<SessionId> sessions) {
+        LOG.info("sessions expired count={} first={}", sessions.size(), sessions.get(0));
+        List<SessionId> idle = new ArrayList<>();
+        for (SessionId session : sessions) {
+            if (batcher.hasRequests(session)) {
+                appendExpiry(term, List.of(session)); // follows its acknowledgements, and delays no other end
+            } else {
+                idle.add(session);
+            }
+        }
+        Lists.partition(idle, SESSIONS_PER_ITEM).forEach(some -> appendExpiry(term, some));
+    }
+
+    private void appendExpiry(long term, List<SessionId> sessions) {
+        ExpireSessions expire = ExpireSessions.newBuilder()
+                .setTerm(term)
+                .addAllSessions(sessions.stream().map(SessionId::value).toList())
+                .build();
+        batcher.add(
+                GatewayRequest.Append.of(LogItem.newBuilder().setExpire(expire).build()));
+    }
+
     private void completeRequests(ApplyResult applied) {
         applied.requests().forEach(request -> decided.put(request.id(), request.outcome()));
         if (!decided.isEmpty() && !applied.isRevoking()) {
@@ -109,12 +146,12 @@ public final class OperatorRequests {
     }
 
     /** Notes that an entry has started these collections, or has joined them to the one that runs. */
-    void collecting(List<CompletableFuture<ApplyResult.CollectionResult>> results) {
+    public void collecting(List<CompletableFuture<ApplyResult.CollectionResult>> results) {
         running.addAll(results);
     }
 
     /** Completes the requests that the entry has done. */
-    void applied(ApplyResult applied) {
+    public void applied(ApplyResult applied) {
         completeRequests(applied);
         for (int i = 0; i < applied.marks() && !marks.isEmpty(); i++) {
             marks.remove().complete(applied.index());
@@ -130,7 +167,7 @@ public final class OperatorRequests {
     /**
      * Removes all requests, and returns an action that fails them. The action may run after the next term has begun.
      */
-    Runnable removeAll() {
+    public Runnable removeAll() {
         List<CompletableFuture<?>> lost = new ArrayList<>();
         drain(marks, lost);
         drain(collections, lost);

@@ -11,7 +11,7 @@ import io.holdfast.statemachine.store.View;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the outcomes of commands that the cluster received over an earlier connection of their session. */
-final class OutcomeLookup {
+public final class OutcomeLookup {
     private OutcomeLookup() {}
 
     /**
@@ -19,7 +19,7 @@ final class OutcomeLookup {
      * and its outcome will follow, if the client has acknowledged the outcome, or if the cluster has not received the
      * command.
      */
-    static @Nullable Result find(View view, SessionId session, long sequence) {
+    public static @Nullable Result find(View view, SessionId session, long sequence) {
         Outcome kept = kept(view, session, sequence);
         if (kept != null) {
             return Result.newBuilder().setId(sequence).setOutcome(kept).build();
@@ -28,7 +28,7 @@ final class OutcomeLookup {
         return waits ? parked(sequence) : null;
     }
 
-    static Result parked(long sequence) {
+    public static Result parked(long sequence) {
         return Result.newBuilder()
                 .setId(sequence)
                 .setParked(Parked.getDefaultInstance())

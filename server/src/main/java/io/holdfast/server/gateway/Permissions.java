@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the rights for a command before it enters the log, so that the log gets only its refusal. It decides by names
  * alone. The state machine checks each command again, and decides about anonymous objects. Safe for any thread.
  */
-final class Permissions {
+public final class Permissions {
     /** Maximum characters of all cached names, with an allowance for each entry. */
     private static final int CACHED_CHARACTERS = 4 << 20;
 
@@ -34,7 +34,7 @@ final class Permissions {
             .<Long, String>weigher((id, name) -> 64 + name.length())
             .build();
 
-    Permissions(Leadership leadership, GatewaySecurity security) {
+    public Permissions(Leadership leadership, GatewaySecurity security) {
         this.leadership = leadership;
         this.security = security;
         this.removals = new RemovalAudit(security.audit());
@@ -46,24 +46,22 @@ final class Permissions {
     }
 
     /** Returns whether this node leads a cluster with authentication. */
-    boolean areEnforced() {
+    public boolean areEnforced() {
         return policy().isEnabled();
     }
 
-    /** Returns why the user of the stream may not send the command; null if it may, or if that is not known yet. */
-    @Nullable
-    Refusal refusal(StreamIdentity identity, Command command) {
+    /** Returns why the user may not send the command; null if it may, or if that is not known yet. */
+    public @Nullable Refusal refusal(long user, Command command) {
         Policy policy = policy();
         if (!policy.isEnabled()) {
             return null;
         }
-        long user = identity.caller().user();
         Requirement needed = Requirement.of(command);
         return needed.object() == 0 ? CommandCheck.nameRefusal(policy, user, command) : refusal(policy, user, needed);
     }
 
     /** Notes an admitted command for the audit log; returns null if the log does not record such a command. */
-    RemovalAudit.@Nullable Removal beginRemoval(Login login, Command command) {
+    public RemovalAudit.@Nullable Removal beginRemoval(Login login, Command command) {
         OptionalLong forced = Operations.forcedLock(command);
         if (!(command.hasDelete() || forced.isPresent()) || !policy().isEnabled()) {
             return null;
@@ -75,7 +73,7 @@ final class Permissions {
     }
 
     /** Records the removals whose outcomes this node may never read. */
-    void abandonRemovals() {
+    public void abandonRemovals() {
         removals.abandon();
     }
 
@@ -102,7 +100,7 @@ final class Permissions {
     }
 
     /** Records a result in the audit log, if it is a refusal for the lack of a right. */
-    void audit(Login login, Result result) {
+    public void audit(Login login, Result result) {
         Refusal refusal = result.hasOutcome()
                 ? result.getOutcome().getRefused()
                 : result.getAnswer().getRefused();
@@ -111,7 +109,7 @@ final class Permissions {
         }
     }
 
-    void refused(Login login, String action, String detail) {
+    public void refused(Login login, String action, String detail) {
         security.audit().record(login.name(), login.address(), action, AuditEvent.Outcome.REFUSED, detail);
     }
 }

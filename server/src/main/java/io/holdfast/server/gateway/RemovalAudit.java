@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * Records deletions and forced releases in the audit log when they are applied. It reads their outcomes from the state,
  * not from the stream, because a client could end its stream to avoid the record. Safe for any thread.
  */
-final class RemovalAudit {
+public final class RemovalAudit {
     private final AuditLog audit;
 
     /** Commands that are not applied yet. The windows of the streams bound their number. */
     private final Set<Removal> pending = ConcurrentHashMap.newKeySet();
 
     /** Admitted command. Two commands with the same texts are not equal. */
-    final class Removal {
+    public final class Removal {
         private final Login login;
         private final String action;
         private final String detail;
@@ -37,7 +37,7 @@ final class RemovalAudit {
         }
 
         /** Returns the request that must follow the command in the {@link Batcher}. */
-        GatewayRequest.StateRead readAfter(SessionId session, long sequence) {
+        public GatewayRequest.StateRead readAfter(SessionId session, long sequence) {
             Consumer<ReadContext> reader = context -> {
                 Result result = OutcomeLookup.find(context.view(), session, sequence);
                 ended(result == null ? null : result.getOutcome());

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>One thread fills a batch. Afterwards, the thread that applies or confirms it calls the methods of {@link
  * LogBatch.Listener}.
  */
-final class RequestBatch implements LogBatch.Listener {
+final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBatch.class);
 
     /**
@@ -39,9 +39,9 @@ final class RequestBatch implements LogBatch.Listener {
     private final LogEntry.Builder entry = LogEntry.newBuilder();
     private final List<GatewayRequest.CommitCallback> callbacks = new ArrayList<>();
     private final List<CompletableFuture<ApplyResult.CollectionResult>> collections = new ArrayList<>();
-    private final List<GatewayRequest.CursorRequest> cursors = new ArrayList<>();
+    private final List<StreamRequest.CursorRequest> cursors = new ArrayList<>();
     private final List<PositionedRequest> reads = new ArrayList<>();
-    private final List<GatewayRequest.QueryRequest> deferred = new ArrayList<>();
+    private final List<StreamRequest.QueryRequest> deferred = new ArrayList<>();
     /** Work of each stream's queries that should have been deferred. */
     private final Map<SessionStream, Long> excessWork = new HashMap<>();
 
@@ -58,17 +58,18 @@ final class RequestBatch implements LogBatch.Listener {
         this.delivery = delivery;
     }
 
-    void add(GatewayRequest request) {
+    @Override
+    public void add(GatewayRequest request) {
         if (request instanceof GatewayRequest.Append append) {
             entry.addItems(append.item());
         } else if (request instanceof GatewayRequest.SessionOpening opening) {
-            if (delivery.sessionOpening(opening)) {
+            if (opening.begin().getAsBoolean()) {
                 entry.addItems(opening.item());
             }
         } else if (request instanceof GatewayRequest.GarbageCollection collection) {
             entry.addItems(collection.item());
             collections.add(collection.result());
-        } else if (request instanceof GatewayRequest.CursorRequest cursor) {
+        } else if (request instanceof StreamRequest.CursorRequest cursor) {
             cursors.add(cursor);
         } else if (request instanceof GatewayRequest.CommitCallback callback) {
             callbacks.add(callback);
@@ -77,8 +78,8 @@ final class RequestBatch implements LogBatch.Listener {
         }
     }
 
-    /** Returns the batch for the log, with the cluster version, the current log time and the current budget of work. */
-    LogBatch toBatch(int version) {
+    @Override
+    public LogBatch toBatch(int version) {
         if (version > ClusterVersions.FIRST) { // nodes of the first version do not know the field
             entry.setVersion(version);
         }
@@ -135,13 +136,13 @@ final class RequestBatch implements LogBatch.Listener {
     private void answer(GatewayRequest request, ReadContext context) {
         if (request instanceof GatewayRequest.StateRead read) {
             read.reader().accept(context);
-        } else if (request instanceof GatewayRequest.QueryRequest query
+        } else if (request instanceof StreamRequest.QueryRequest query
                 && !query.stream().isClosed()) { // else the answer, which may be large, has no receiver
             answerOrDefer(query, context);
         }
     }
 
-    private void answerOrDefer(GatewayRequest.QueryRequest query, ReadContext context) {
+    private void answerOrDefer(StreamRequest.QueryRequest query, ReadContext context) {
         // One page must not defer hundreds of small queries, because each position needs a copy of the entry's changes.
         if (queryWork - (query.isSlow() ? 0 : slowQueryWork) < EntryPace.QUERY_UNITS) {
             answerNow(query, context);
@@ -155,7 +156,7 @@ final class RequestBatch implements LogBatch.Listener {
     }
 
     /** Answers a query on this thread, and returns its units of work. */
-    private long answerNow(GatewayRequest.QueryRequest query, ReadContext context) {
+    private long answerNow(StreamRequest.QueryRequest query, ReadContext context) {
         long before = term.kernel().work();
         Answer answer = term.kernel()
                 .answer(context, query.query(), query.stream().identity.caller());
@@ -167,7 +168,7 @@ final class RequestBatch implements LogBatch.Listener {
     }
 
     private void refuse(GatewayRequest request) {
-        if (request instanceof GatewayRequest.QueryRequest query) {
+        if (request instanceof StreamRequest.QueryRequest query) {
             delivery.answered(
                     query.stream(),
                     query.query().getId(),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for any thread. All times are by {@link System#nanoTime}.
  */
-final class RequestRate {
+public final class RequestRate {
     static final String NAME = "limits.requests-per-second";
     private static final int FLOOD_FACTOR = 10;
 
@@ -21,7 +21,7 @@ final class RequestRate {
     private final TokenBucket allowed;
     private final TokenBucket read;
 
-    RequestRate(int limit, long now) {
+    public RequestRate(int limit, long now) {
         this.limit = limit;
         this.allowed = new TokenBucket(limit, limit, now);
         this.read = new TokenBucket(
@@ -33,8 +33,7 @@ final class RequestRate {
      *
      * @param isExempt whether the request must not be refused, because it frees something
      */
-    @Nullable
-    Refusal count(boolean isExempt, long now) {
+    public @Nullable Refusal count(boolean isExempt, long now) {
         read.take(now);
         return isExempt || allowed.tryTake(now)
                 ? null
@@ -47,7 +46,7 @@ final class RequestRate {
     }
 
     /** Returns whether the node may read another frame of the client. */
-    boolean mayRead(long now) {
+    public boolean mayRead(long now) {
         return read.hasToken(now);
     }
 }

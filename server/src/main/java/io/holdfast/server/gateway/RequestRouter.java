@@ -12,19 +12,20 @@ import io.holdfast.protocol.v1.Result;
 import io.holdfast.statemachine.access.Requirement;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.AcknowledgeOutcomes;
-import io.holdfast.statemachine.log.CloseSession;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes the requests of streams. A request that needs a position in the log goes to the {@link Batcher}; a query of an
+ * Routes the requests of one stream. A request that needs a position in the log goes to the {@link Batcher}; a query of an
  * open cursor goes to {@link OpenCursors}.
  *
- * <p>Safe for any thread. The {@link RequestWindow} of a stream passes on its requests one at a time, in order.
+ * <p>Safe for any thread. The {@link RequestWindow} of the stream passes on its requests one at a time, in order.
  */
-final class RequestRouter {
+final class RequestRouter implements RequestWindow.Target {
+    private final SessionStream stream;
     private final Admission admission;
     private final Permissions permissions;
     private final Batcher batcher;
@@ -32,11 +33,13 @@ final class RequestRouter {
     private final ResultDelivery delivery;
 
     RequestRouter(
+            SessionStream stream,
             Admission admission,
             Permissions permissions,
             Batcher batcher,
             OpenCursors cursors,
             ResultDelivery delivery) {
+        this.stream = stream;
         this.permissions = permissions;
         this.admission = admission;
         this.batcher = batcher;
@@ -44,35 +47,33 @@ final class RequestRouter {
         this.delivery = delivery;
     }
 
-    /**
-     * Routes the next request of a stream.
-     *
-     * @param request null if the client closes its session
-     * @param share is released when the request was applied
-     */
-    void route(SessionStream stream, SessionId session, @Nullable Request request, int bytes, WindowShare share) {
-        if (request == null) {
-            CloseSession close =
-                    CloseSession.newBuilder().setSession(session.value()).build();
-            batcher.add(GatewayRequest.Append.of(
-                    LogItem.newBuilder().setClose(close).build(), share));
-            return;
-        }
+    /** Returns the session of the stream. A stream accepts no request before it has one. */
+    private SessionId session() {
+        return Objects.requireNonNull(stream.session());
+    }
+
+    @Override
+    public void closeSession(WindowShare share) {
+        batcher.add(GatewayRequest.Append.of(SessionHandshake.closeItem(session()), share));
+    }
+
+    @Override
+    public void forward(Request request, int bytes, WindowShare share) {
+        SessionId session = session();
         RequestRate rate = stream.rate();
         Refusal tooMany = rate == null ? null : rate.count(isExempt(request), System.nanoTime());
         switch (request.getRequestCase()) {
             case COMMAND -> {
                 stream.times.begin(request.getCommand());
-                command(stream, session, admit(stream, request.getCommand(), tooMany), share);
+                command(session, admit(request.getCommand(), tooMany), share);
             }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
-                batcher.add(new GatewayRequest.StateRead(
-                        context -> recall(stream, session, sequence, context), session, share));
+                batcher.add(
+                        new GatewayRequest.StateRead(context -> recall(session, sequence, context), session, share));
             }
-            case QUERY -> query(stream, request.getQuery(), tooMany, bytes, share);
-            case ACKNOWLEDGE ->
-                acknowledge(stream, session, request.getAcknowledge().getSequencesList(), share);
+            case QUERY -> query(request.getQuery(), tooMany, bytes, share);
+            case ACKNOWLEDGE -> acknowledge(session, request.getAcknowledge().getSequencesList(), share);
             case REQUEST_NOT_SET ->
                 stream.refuse(
                         "This version of the server does not support a request. Use a client of a matching release.",
@@ -80,9 +81,19 @@ final class RequestRouter {
         }
     }
 
-    /** Returns whether the session has less than its share of the requests that wait for a batch. */
-    boolean hasRoom(SessionId session) {
-        return batcher.hasRoom(session);
+    @Override
+    public boolean hasRoom() {
+        return batcher.hasRoom(session());
+    }
+
+    @Override
+    public long unsentBytes() {
+        return stream.unsentBytes();
+    }
+
+    @Override
+    public void failed(RuntimeException failure) {
+        stream.failed(failure);
     }
 
     /** Returns whether a request frees something, or only repeats a result, so that no rate may refuse it. */
@@ -93,12 +104,14 @@ final class RequestRouter {
     }
 
     /** Returns the command for the log: the command itself, or its refusal. */
-    private Command admit(SessionStream stream, Command command, @Nullable Refusal tooMany) {
-        Refusal refusal = tooMany != null ? tooMany : permissions.refusal(stream.identity, command);
+    private Command admit(Command command, @Nullable Refusal tooMany) {
+        Refusal refusal = tooMany != null
+                ? tooMany
+                : permissions.refusal(stream.identity.caller().user(), command);
         return refusal == null ? admission.admit(command) : admission.refuse(command, refusal);
     }
 
-    private void command(SessionStream stream, SessionId session, Command command, WindowShare share) {
+    private void command(SessionId session, Command command, WindowShare share) {
         SessionCommand admitted = SessionCommand.newBuilder()
                 .setSession(session.value())
                 .setCommand(command)
@@ -115,24 +128,24 @@ final class RequestRouter {
         }
     }
 
-    private void query(SessionStream stream, Query query, @Nullable Refusal tooMany, int bytes, WindowShare share) {
+    private void query(Query query, @Nullable Refusal tooMany, int bytes, WindowShare share) {
         if (tooMany != null) {
             admission.count(tooMany);
             stream.add(query.getId(), Answer.newBuilder().setRefused(tooMany).build());
             stream.flush();
             share.release();
         } else if (query.hasOpenCursor()) {
-            batcher.add(new GatewayRequest.CursorRequest(query.getId(), stream, bytes, share));
+            batcher.add(new StreamRequest.CursorRequest(query.getId(), stream, bytes, share));
         } else if (query.getCursor() != 0 || query.hasCloseCursor()) {
             cursors.query(stream, query, share);
         } else {
             stream.times.begin(query);
-            batcher.add(new GatewayRequest.QueryRequest(query, stream, bytes, share));
+            batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share));
         }
     }
 
     /** Adds acknowledgements to the next entry. They cause no entry of their own. */
-    private void acknowledge(SessionStream stream, SessionId session, List<Long> sequences, WindowShare share) {
+    private void acknowledge(SessionId session, List<Long> sequences, WindowShare share) {
         if (sequences.isEmpty() || sequences.size() > Limits.ACKNOWLEDGED_PER_COMMAND) {
             share.release();
             stream.refuse(
@@ -152,7 +165,7 @@ final class RequestRouter {
     /**
      * Delivers the outcome of an earlier command, if there is one. The thread that applies entries calls this method.
      */
-    private void recall(SessionStream stream, SessionId session, long sequence, ReadContext context) {
+    private void recall(SessionId session, long sequence, ReadContext context) {
         Result result = OutcomeLookup.find(context.view(), session, sequence);
         if (result != null) {
             delivery.recalled(stream, result);

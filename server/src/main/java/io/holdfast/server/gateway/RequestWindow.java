@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway;
 
+import com.google.common.collect.Lists;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.Request;
@@ -10,7 +11,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queue of the requests that one stream has received. It passes them on in order, while the sum of these three is below
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for any thread. No thread waits for another: if a thread is in {@link #pump}, others leave their work to it.
  */
-final class RequestWindow {
+final class RequestWindow implements WindowShare.Window {
     /** Size of the window in bytes: four log entries, so that one client alone can keep the log busy. */
     static final long WINDOW_BYTES = 4L << 20;
 
@@ -37,10 +37,12 @@ final class RequestWindow {
         /**
          * Takes the next request.
          *
-         * @param request null if the client closes its session
          * @param share must be released when the request was applied
          */
-        void forward(@Nullable Request request, int bytes, WindowShare share);
+        void forward(Request request, int bytes, WindowShare share);
+
+        /** Closes the session, after the requests that were forwarded. */
+        void closeSession(WindowShare share);
 
         /** Returns whether the session has less than its share of the requests that wait for a batch. */
         boolean hasRoom();
@@ -52,7 +54,7 @@ final class RequestWindow {
         void failed(RuntimeException failure);
     }
 
-    private record Waiting(@Nullable Request request, int bytes) {}
+    private record Waiting(Request request, int bytes, boolean closesSession) {}
 
     private final Target target;
     private final ResultSizes sizes;
@@ -74,12 +76,18 @@ final class RequestWindow {
         this.allWaitingBytes = allWaitingBytes;
     }
 
-    /** Adds a request, which {@link #pump} forwards; null if the client closes its session. */
-    void add(@Nullable Request request) {
-        int bytes = request == null ? 0 : request.getSerializedSize();
+    /** Adds a request, which {@link #pump} forwards. */
+    void add(Request request) {
+        int bytes = request.getSerializedSize();
         waitingBytes.addAndGet(bytes);
         allWaitingBytes.addAndGet(bytes);
-        waiting.add(new Waiting(request, bytes));
+        waiting.add(new Waiting(request, bytes, false));
+    }
+
+    /** Closes the session after the requests that wait. */
+    void closeSession() {
+        waiting.add(new Waiting(Request.getDefaultInstance(), 0, true));
+        pump();
     }
 
     /** Returns the bytes of the requests that wait. */
@@ -118,8 +126,12 @@ final class RequestWindow {
                 return;
             }
             remove(next);
-            sizes.forwarded(next.request());
-            target.forward(next.request(), next.bytes(), take(cost));
+            if (next.closesSession()) {
+                target.closeSession(take(cost));
+            } else {
+                sizes.forwarded(next.request());
+                target.forward(next.request(), next.bytes(), take(cost));
+            }
         }
     }
 
@@ -135,13 +147,12 @@ final class RequestWindow {
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
             remove(next);
             Request request = next.request();
-            if (request != null && received.size() < Limits.OUTCOMES_PER_SESSION) {
+            if (received.size() < Limits.OUTCOMES_PER_SESSION) {
                 received.addAll(request.getCommand().getAcknowledgedList());
                 received.addAll(request.getAcknowledge().getSequencesList());
             }
         }
-        for (int from = 0; from < received.size(); from += ACKNOWLEDGED_AT_ONCE) {
-            List<Long> part = received.subList(from, Math.min(received.size(), from + ACKNOWLEDGED_AT_ONCE));
+        for (List<Long> part : Lists.partition(received, ACKNOWLEDGED_AT_ONCE)) {
             Request request = Request.newBuilder()
                     .setAcknowledge(Acknowledge.newBuilder().addAllSequences(part))
                     .build();
@@ -149,8 +160,8 @@ final class RequestWindow {
         }
     }
 
-    /** Takes a share of this window, even if it is full. */
-    WindowShare take(long cost) {
+    @Override
+    public WindowShare take(long cost) {
         inProgressBytes.addAndGet(cost);
         inProgress.incrementAndGet();
         return new WindowShare(this, cost);
@@ -169,7 +180,8 @@ final class RequestWindow {
                 && (started < FairQueue.SHORT_LANE || target.hasRoom());
     }
 
-    void release(long cost) {
+    @Override
+    public void release(long cost) {
         inProgressBytes.addAndGet(-cost);
         inProgress.decrementAndGet();
         if (!waiting.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * Delivers the results of log entries to the streams of the sessions: outcomes, answers, and the ends of sessions. It
  * adds the results of one entry to the next frames of the streams one by one, and sends the frames after the entry.
  *
- * <p>Only the listeners of batches call its methods, one at a time, except {@link #sessionOpening}.
+ * <p>Only the listeners of batches call its methods, one at a time.
  */
 final class ResultDelivery {
     private final Leadership leadership;
@@ -32,30 +32,20 @@ final class ResultDelivery {
     private volatile Runnable afterEntry = () -> {};
 
     ResultDelivery(
-            Leadership leadership,
+            LeaderLog log,
             StreamRegistry streams,
             SessionHandshake handshake,
             OpenCursors cursors,
-            OperatorRequests operators,
-            Batcher batcher,
             FlowControl flow,
             GatewayMetrics metrics) {
-        this.leadership = leadership;
+        this.leadership = log.leadership();
         this.streams = streams;
         this.handshake = handshake;
         this.cursors = cursors;
-        this.operators = operators;
-        this.batcher = batcher;
+        this.operators = log.operators();
+        this.batcher = log.batcher();
         this.flow = flow;
         this.metrics = metrics;
-    }
-
-    /**
-     * Notes that the next entry opens a session for a stream. Returns false if the stream has ended, so that no session
-     * is needed. The thread that appends calls this method.
-     */
-    boolean sessionOpening(GatewayRequest.SessionOpening opening) {
-        return handshake.opening(opening);
     }
 
     void afterEachEntry(Runnable action) {
@@ -84,7 +74,7 @@ final class ResultDelivery {
      *
      * @param isFirst whether these are the first deferred queries of their batch
      */
-    void answerLater(StateCursor position, List<GatewayRequest.QueryRequest> queries, boolean isFirst) {
+    void answerLater(StateCursor position, List<StreamRequest.QueryRequest> queries, boolean isFirst) {
         cursors.answerAll(
                 position,
                 queries.stream().filter(query -> isCurrent(query.stream())).toList(),
@@ -104,7 +94,7 @@ final class ResultDelivery {
      * @param isStateCurrent whether the state is that of the request's position in the log; if not, the client must
      *     request the cursor again
      */
-    void openCursor(LeaderTerm term, GatewayRequest.CursorRequest request, boolean isStateCurrent) {
+    void openCursor(LeaderTerm term, StreamRequest.CursorRequest request, boolean isStateCurrent) {
         if (isCurrent(request.stream())) {
             Answer answer = isStateCurrent
                     ? cursors.open(request.stream(), term.kernel())

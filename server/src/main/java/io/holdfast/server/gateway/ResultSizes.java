@@ -6,7 +6,6 @@ import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the sizes of one stream's results from the sizes of earlier results. Each operation on each object has an
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for any thread. If two threads learn at the same time, one result may have no effect; estimates need not be
  * exact.
  */
-final class ResultSizes {
+public final class ResultSizes {
     private static final int FIRST_BYTES = 512 << 10;
     private static final int SMALL_BYTES = 512;
 
@@ -48,35 +47,33 @@ final class ResultSizes {
     /** Index of the estimate of each remembered query, by the query's id. */
     private final byte[] ofQueries = new byte[REMEMBERED];
 
-    ResultSizes() {
+    public ResultSizes() {
         int[] first = new int[ESTIMATES];
         Arrays.fill(first, FIRST_BYTES);
         estimates = new AtomicIntegerArray(first);
     }
 
-    /** Returns the estimated bytes of the request's result. The request is null if the client closes its session. */
-    int estimate(@Nullable Request request) {
-        int index = request == null ? SMALL : indexOf(request);
+    /** Returns the estimated bytes of the request's result.  */
+    public int estimate(Request request) {
+        int index = indexOf(request);
         return index == SMALL ? SMALL_BYTES : estimates.get(index);
     }
 
     /** Remembers the estimate of a forwarded request until its result follows. */
-    void forwarded(@Nullable Request request) {
-        if (request != null) {
-            byte index = (byte) indexOf(request);
-            switch (request.getRequestCase()) {
-                case COMMAND -> ofCommands[slot(request.getCommand().getSequence())] = index;
-                case RECALL -> ofCommands[slot(request.getRecall().getSequence())] = index;
-                case QUERY -> ofQueries[slot(request.getQuery().getId())] = index;
-                case ACKNOWLEDGE, REQUEST_NOT_SET -> {
-                    // These have no result.
-                }
+    public void forwarded(Request request) {
+        byte index = (byte) indexOf(request);
+        switch (request.getRequestCase()) {
+            case COMMAND -> ofCommands[slot(request.getCommand().getSequence())] = index;
+            case RECALL -> ofCommands[slot(request.getRecall().getSequence())] = index;
+            case QUERY -> ofQueries[slot(request.getQuery().getId())] = index;
+            case ACKNOWLEDGE, REQUEST_NOT_SET -> {
+                // These have no result.
             }
         }
     }
 
     /** Adjusts the estimate of a request to the size of its result. */
-    void learn(Result result, int bytes) {
+    public void learn(Result result, int bytes) {
         byte[] of = result.hasAnswer() ? ofQueries : ofCommands;
         int index = of[slot(result.getId())];
         if (index != SMALL) {

@@ -5,11 +5,11 @@ import com.google.protobuf.ByteString;
 import java.security.MessageDigest;
 
 /** Compares the secrets of sessions. */
-final class Secrets {
+public final class Secrets {
     private Secrets() {}
 
     /** Returns whether two secrets are equal. The time does not depend on their content. */
-    static boolean areEqual(ByteString a, ByteString b) {
+    public static boolean areEqual(ByteString a, ByteString b) {
         return MessageDigest.isEqual(a.toByteArray(), b.toByteArray());
     }
 }

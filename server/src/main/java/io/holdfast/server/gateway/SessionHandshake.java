@@ -49,20 +49,18 @@ final class SessionHandshake {
     SessionHandshake(
             NodeConfig config,
             ClusterDirectory directory,
-            Batcher batcher,
-            SessionLimit limit,
+            LeaderLog log,
             StreamLogins logins,
-            Leadership leadership,
             StreamRegistry streams,
             GatewayMetrics metrics) {
         this.metrics = metrics;
         this.config = config;
         this.directory = directory;
-        this.batcher = batcher;
-        this.limit = limit;
+        this.batcher = log.batcher();
+        this.limit = log.leadership().sessionLimit();
         this.quotas = new SessionQuotas(config.security().quotas(), metrics.limits());
         this.logins = logins;
-        this.leadership = leadership;
+        this.leadership = log.leadership();
         this.streams = streams;
     }
 
@@ -170,7 +168,7 @@ final class SessionHandshake {
             before.stream().refuse("The client has a newer connection that waits for its session.", true);
         }
         if (!row.getEnding()) {
-            close(lost);
+            batcher.add(GatewayRequest.Append.of(closeItem(lost)));
         }
     }
 
@@ -213,8 +211,12 @@ final class SessionHandshake {
                 .setAcknowledgesAtOnce(hello.getAcknowledgesAtOnce())
                 .setUser(stream.identity.login().user())
                 .build();
-        batcher.add(new GatewayRequest.SessionOpening(
-                LogItem.newBuilder().setOpen(open).build(), stream));
+        batcher.add(opening(stream, open));
+    }
+
+    GatewayRequest opening(SessionStream stream, OpenSession open) {
+        return new GatewayRequest.SessionOpening(
+                LogItem.newBuilder().setOpen(open).build(), () -> beginOpening(stream, open));
     }
 
     /** Returns the problem with a name in Hello; null if there is none. */
@@ -254,12 +256,12 @@ final class SessionHandshake {
      * session is needed: clients of a busy leader try several times, and the sessions of earlier attempts would add to
      * its load. The thread that appends calls this method.
      */
-    boolean opening(GatewayRequest.SessionOpening opening) {
-        if (opening.stream().isClosed()) {
+    private boolean beginOpening(SessionStream stream, OpenSession open) {
+        if (stream.isClosed()) {
             limit.ended();
             return false;
         }
-        openings.put(opening.item().getOpen().getSecret(), opening.stream());
+        openings.put(open.getSecret(), stream);
         return true;
     }
 
@@ -280,18 +282,18 @@ final class SessionHandshake {
             attach(term, stream, session, row);
             return;
         }
-        term.leases().restore(session, row.getTtl(), System.nanoTime());
-        term.leases().setOwner(session, row);
+        term.leases().restore(session, row, System.nanoTime());
         if (stream != null) {
-            close(session); // the client has not received the session's id, and cannot resume it
+            // The client has not received the session's id, and cannot resume it.
+            batcher.add(GatewayRequest.Append.of(closeItem(session)));
         }
     }
 
-    private void close(SessionId session) {
-        CloseSession close =
-                CloseSession.newBuilder().setSession(session.value()).build();
-        batcher.add(
-                GatewayRequest.Append.of(LogItem.newBuilder().setClose(close).build()));
+    /** Returns the item that closes a session. */
+    static LogItem closeItem(SessionId session) {
+        return LogItem.newBuilder()
+                .setClose(CloseSession.newBuilder().setSession(session.value()))
+                .build();
     }
 
     /** Ends the streams whose credentials are no longer valid. Any thread may call this method. */
@@ -312,8 +314,7 @@ final class SessionHandshake {
 
     /** Attaches the session to the stream, and ends an older stream of the session. */
     private void attach(LeaderTerm term, SessionStream stream, SessionId session, SessionRow row) {
-        term.leases().attach(session, row.getTtl(), System.nanoTime());
-        term.leases().setOwner(session, row);
+        term.leases().attach(session, row, System.nanoTime());
         SessionStream before = streams.attach(session, stream);
         stream.identity.attached(new Caller(row.getUser(), session.value()));
         stream.welcome(session, quotas.attached(session, stream), welcome(stream, session, row));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * sessions that are open, and those that are being opened by entries in the log. An existing session can always be
  * resumed. Above the limit, there is a reserve as in {@link UserShares}.
  */
-final class SessionLimit {
+public final class SessionLimit {
     static final String NAME = "limits.sessions";
 
     private final int limit;
@@ -21,7 +21,7 @@ final class SessionLimit {
     private final AtomicInteger opening = new AtomicInteger();
 
     /** @param open returns the number of open sessions in the applied state */
-    SessionLimit(int limit, LongSupplier open, LimitMetrics metrics) {
+    public SessionLimit(int limit, LongSupplier open, LimitMetrics metrics) {
         this.limit = limit;
         this.open = open;
         this.metrics = metrics;
@@ -37,8 +37,7 @@ final class SessionLimit {
      *
      * @param ofUser number of sessions of its user, including this one; 0 if it has no user
      */
-    @Nullable
-    String begin(int ofUser) {
+    public @Nullable String begin(int ofUser) {
         long reserve = ofUser > 0 && ofUser <= UserShares.share(limit) ? UserShares.reserve(limit) : 0;
         int before = opening.getAndIncrement();
         if (open.getAsLong() + before < limit + reserve) {
@@ -51,14 +50,14 @@ final class SessionLimit {
     }
 
     /** Notes that a session that was being opened is open now, or will not be opened. */
-    void ended() {
+    public void ended() {
         opening.updateAndGet(count -> Math.max(0, count - 1));
     }
 
     /**
      * Resets the number of sessions that are being opened, because their streams are ended and their clients try again.
      */
-    void clear() {
+    public void clear() {
         opening.set(0);
     }
 }

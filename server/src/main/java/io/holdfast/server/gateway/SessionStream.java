@@ -3,51 +3,45 @@ package io.holdfast.server.gateway;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
-import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
-import io.holdfast.protocol.v1.ClientFrame;
-import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Outcome;
-import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import io.holdfast.server.access.LoginException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stream of one client. The client sends Hello first, the gateway attaches the stream to a session, and then both sides
- * send frames until one of them ends the stream.
+ * Stream of one client, as the parts of the gateway use it: they send frames over it, and may end it. Its {@link
+ * SessionCall} receives the frames of the client.
  *
- * <p>A command takes this way to the log: {@link #onNext}, {@link RequestWindow}, {@link RequestRouter}, {@link
- * Batcher}.
- *
- * <p>The transport delivers frames on one thread at a time. Any thread sends results.
+ * <p>Safe for any thread.
  */
-final class SessionStream
-        implements StreamObserver<ClientFrame>, KeepAliveReceiver.Source, RequestWindow.Target, UnopenedStreams.Stream {
+final class SessionStream implements UnopenedStreams.Stream {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStream.class);
 
     final RequestTimes times;
     final StreamIdentity identity = new StreamIdentity();
 
-    private final StreamContext context;
+    final RequestWindow window;
+
+    private final Shared shared;
     private final ServerCallStreamObserver<ServerFrame> out;
     private final FrameQueue queue;
     private final ResultSizes sizes = new ResultSizes();
-    private final RequestWindow window;
+    private final AtomicReference<@Nullable Runnable> claim = new AtomicReference<>();
 
-    private final Semaphore unanswered = new Semaphore(KeepAliveReceiver.UNANSWERED);
     /** Set by the first thread that ends the stream as slow, so that the metrics count it once. */
     private final AtomicBoolean endedSlow = new AtomicBoolean();
     /** Set by the first thread that fails to send, so that the metrics count it once. */
@@ -56,17 +50,27 @@ final class SessionStream
     private volatile @Nullable SessionId session;
     private volatile long generation;
     private volatile @Nullable RequestRate rate;
-    private @Nullable Runnable releaseClaim;
-    private boolean greeted;
-    /** True if the client has sent requests, so that it has received Welcome. */
-    private boolean confirmed;
 
-    SessionStream(StreamContext context, ServerCallStreamObserver<ServerFrame> out) {
-        this.context = context;
+    /**
+     * Parts that all streams of a node share.
+     *
+     * @param router returns the receiver of the requests of a stream
+     * @param ended is called when a stream has ended, maybe more than once
+     */
+    record Shared(
+            FlowControl flow,
+            Permissions permissions,
+            GatewayMetrics metrics,
+            Function<SessionStream, RequestWindow.Target> router,
+            Consumer<SessionStream> ended) {}
+
+    SessionStream(Shared shared, ServerCallStreamObserver<ServerFrame> out) {
+        this.shared = shared;
         this.out = out;
-        this.times = new RequestTimes(context.metrics().requests());
-        this.queue = new FrameQueue(out, context.flow().unsentBytes());
-        this.window = new RequestWindow(this, sizes, context.flow().waitingBytes());
+        this.times = new RequestTimes(shared.metrics().requests());
+        this.queue = new FrameQueue(out, shared.flow().unsentBytes());
+        this.window = new RequestWindow(
+                shared.router().apply(this), sizes, shared.flow().waitingBytes());
         out.disableAutoRequest();
         out.setOnReadyHandler(this::drain);
         out.setOnCancelHandler(() -> clientEnded(false));
@@ -91,9 +95,7 @@ final class SessionStream
 
     /** Notes the action that releases the stream's claim to a session when the stream has ended. */
     void claimed(Runnable release) {
-        synchronized (this) {
-            releaseClaim = release;
-        }
+        claim.set(release);
         if (isClosed()) { // it may have ended during its authentication
             releaseClaim();
         }
@@ -107,23 +109,18 @@ final class SessionStream
 
     /** Releases the stream's claim to a session, if it has one. */
     void releaseClaim() {
-        Runnable release;
-        synchronized (this) {
-            release = releaseClaim;
-            releaseClaim = null;
-        }
+        Runnable release = claim.getAndSet(null);
         if (release != null) {
             release.run();
         }
     }
 
-    @Override
-    public boolean isClosed() {
+    boolean isClosed() {
         return queue.isClosed();
     }
 
-    @Override
-    public long unsentBytes() {
+    /** Returns the bytes of results that the client has not read. */
+    long unsentBytes() {
         return queue.unsentBytes();
     }
 
@@ -142,88 +139,8 @@ final class SessionStream
         return !window.isEmpty() && unsentBytes() > 0 && now - readAt() > nanos;
     }
 
-    // ---- frames of the client
-
-    @Override
-    public void onNext(ClientFrame frame) {
-        if (isClosed()) {
-            return; // the client sends the frame again over its next stream
-        }
-        if (frame.getSerializedSize() > Limits.FRAME_BYTES) {
-            refuse(
-                    "The frame has " + frame.getSerializedSize() + " bytes; the limit is " + Limits.FRAME_BYTES
-                            + ". Send fewer requests in one frame, or smaller values.",
-                    false);
-            return;
-        }
-        SessionId attached = session;
-        switch (frame.getFrameCase()) {
-            case HELLO -> hello(frame.getHello());
-            case REQUESTS, KEEP_ALIVE, CLOSE -> {
-                if (attached == null) {
-                    refuse("Send Hello first, and wait for Welcome.", false);
-                } else {
-                    receive(attached, frame);
-                }
-            }
-            case FRAME_NOT_SET ->
-                refuse(
-                        "This version of the server does not support a frame. Use a client of a matching release.",
-                        false);
-        }
-        context.flow().readOn(this);
-    }
-
-    private void hello(Hello hello) {
-        if (greeted) {
-            refuse("Send Hello only once over a stream.", false);
-            return;
-        }
-        greeted = true;
-        context.handshake().hello(this, hello);
-    }
-
-    private void receive(SessionId attached, ClientFrame frame) {
-        LeaderTerm term = context.leadership().current();
-        if (term == null) {
-            notLeader(context.directory().hint());
-        } else if (frame.hasRequests()) {
-            if (!confirmed) {
-                confirmed = true;
-                term.leases().confirm(attached);
-            }
-            frame.getRequests().getRequestsList().forEach(window::add);
-            window.pump();
-        } else if (frame.hasKeepAlive()) {
-            context.keepAlives()
-                    .arrived(term, attached, this, frame.getKeepAlive().getNonce());
-        } else {
-            closeSession();
-        }
-    }
-
-    /** Closes the session after the requests that the stream has received. */
-    void closeSession() {
-        window.add(null);
-        window.pump();
-    }
-
-    @Override
-    public void forward(@Nullable Request request, int bytes, WindowShare share) {
-        SessionId attached = session;
-        if (attached != null) {
-            context.router().route(this, attached, request, bytes, share);
-        }
-    }
-
-    @Override
-    public boolean hasRoom() {
-        SessionId attached = session;
-        return attached == null || context.router().hasRoom(attached);
-    }
-
-    @Override
-    public void failed(RuntimeException failure) {
+    /** Ends the stream, because a request could not be handled. */
+    void failed(RuntimeException failure) {
         LOG.error("request failed session={}", session, failure);
         refuse("The server failed to handle this request. The log of the leader has the cause.", true);
     }
@@ -231,21 +148,6 @@ final class SessionStream
     /** Requests the next frame from the client. */
     void request() {
         out.request(1);
-    }
-
-    /** Returns whether the node reads no further frame of the client now. */
-    boolean isPaused() {
-        return context.flow().isPaused(this);
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        clientEnded(false);
-    }
-
-    @Override
-    public void onCompleted() {
-        clientEnded(true);
     }
 
     // ---- results
@@ -275,11 +177,11 @@ final class SessionStream
     /** Adds a result to the next frame of results. Returns whether it is the first one of that frame. */
     boolean add(Result result) {
         try {
-            context.permissions().audit(identity.login(), result);
+            shared.permissions().audit(identity.login(), result);
             int bytes = result.getSerializedSize();
             boolean first = queue.add(result, bytes);
             sizes.learn(result, bytes);
-            endIfSlow();
+            shared.flow().endIfSlow(this);
             return first;
         } catch (Throwable e) {
             fail(e);
@@ -290,7 +192,7 @@ final class SessionStream
     /** Sends the results that were added, as far as the client reads them. */
     void flush() {
         runContained(queue::flush);
-        endIfSlow();
+        shared.flow().endIfSlow(this);
         if (!window.isEmpty()) {
             window.pump();
         }
@@ -301,26 +203,7 @@ final class SessionStream
         window.pump();
     }
 
-    /**
-     * Ends slow streams. This is called for each result, because the results of one entry may be larger than the heap.
-     */
-    private void endIfSlow() {
-        context.flow().endSlowReaders();
-        if (unsentBytes() > FlowControl.UNSENT_BYTES_PER_STREAM) {
-            endSlow(
-                    FlowControl.UNSENT_PER_STREAM,
-                    "The client has not read " + unsentBytes() + " bytes of its results; the limit is "
-                            + FlowControl.UNSENT_BYTES_PER_STREAM + ". Read results faster, or request less at once.");
-        }
-    }
-
-    @Override
-    public Semaphore unanswered() {
-        return unanswered;
-    }
-
-    @Override
-    public void answer(long nonce) {
+    void answerKeepAlive(long nonce) {
         runContained(() -> queue.answerKeepAlive(nonce));
     }
 
@@ -369,14 +252,14 @@ final class SessionStream
     }
 
     /** Ends the stream after the client has ended it, with or without a half-close that must be answered. */
-    private void clientEnded(boolean isHalfClosed) {
+    void clientEnded(boolean isHalfClosed) {
         runContained(() -> queue.end(isHalfClosed));
         release();
     }
 
     private void release() {
         window.close();
-        context.streams().remove(this);
+        shared.ended().accept(this);
     }
 
     /**
@@ -388,7 +271,7 @@ final class SessionStream
     void endSlow(String limit, String reason) {
         if (!isClosed() && endedSlow.compareAndSet(false, true)) {
             LOG.warn("slow stream ended session={} reason={}", session, reason);
-            context.metrics().endedSlow(limit);
+            shared.metrics().endedSlow(limit);
             runContained(() -> queue.end(Status.RESOURCE_EXHAUSTED.withDescription(reason)));
             // gRPC ends the stream only after the data in its buffers, which a slow client does not read.
             identity.closeConnection();
@@ -412,7 +295,7 @@ final class SessionStream
         FatalErrors.rethrowIfFatal(cause);
         if (failed.compareAndSet(false, true)) {
             LOG.warn("stream failed session={}", session, cause);
-            context.metrics().streamFailed();
+            shared.metrics().streamFailed();
         }
         queue.end(false);
         try {

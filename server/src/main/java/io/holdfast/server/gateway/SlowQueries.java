@@ -11,7 +11,7 @@ import java.util.BitSet;
  * Finds queries that may occupy the thread that applies entries for several milliseconds. The option {@code slow} marks
  * them in the protobuf files.
  */
-final class SlowQueries {
+public final class SlowQueries {
     /** Bits that hold the number of an operation; the number of the kind is above them. */
     private static final int OPERATION_BITS = 6;
 
@@ -19,7 +19,7 @@ final class SlowQueries {
 
     private SlowQueries() {}
 
-    static boolean contains(Query query) {
+    public static boolean contains(Query query) {
         return Operations.apply(query, 0, (kind, operation, object) -> SLOW.get(index(kind, operation)) ? 1 : 0) != 0;
     }
 

@@ -13,13 +13,13 @@ import java.util.function.ToIntFunction;
  * @param current returns the cluster version
  * @param requiredBy returns the lowest version that supports a message
  */
-record VersionGate(IntSupplier current, ToIntFunction<Message> requiredBy) {
-    VersionGate(IntSupplier current) {
+public record VersionGate(IntSupplier current, ToIntFunction<Message> requiredBy) {
+    public VersionGate(IntSupplier current) {
         this(current, ClusterVersions::requiredBy);
     }
 
     /** Returns why the cluster does not support the message; empty if it does. It reads it only during an upgrade. */
-    Optional<String> problem(Message message) {
+    public Optional<String> problem(Message message) {
         int version = current.getAsInt();
         int required = version >= ClusterVersions.LATEST ? version : requiredBy.applyAsInt(message);
         return required <= version

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  *
  * <p>The thread that applies entries reports the work. Any thread may read estimates.
  */
-final class WorkEstimates {
+public final class WorkEstimates {
     /** Number of means, a power of two. An operation of a session replaces another one with the same index. */
     private static final int MEANS = 8_192;
 
@@ -32,7 +32,7 @@ final class WorkEstimates {
     private volatile long workBeforeItems;
 
     /** Returns the estimated units of an item, at least 1. */
-    int of(LogItem item) {
+    public int of(LogItem item) {
         long key = key(item);
         long stored = means.get(index(key));
         float first = item.hasCommand() ? FIRST_COMMAND_UNITS : FIRST_OTHER_UNITS;
@@ -40,7 +40,7 @@ final class WorkEstimates {
     }
 
     /** Notes the units that an item took. */
-    void learn(LogItem item, long work) {
+    public void learn(LogItem item, long work) {
         long key = key(item);
         long stored = means.get(index(key));
         float rest = Math.max(0, work - visibleUnits(item));
@@ -49,7 +49,7 @@ final class WorkEstimates {
     }
 
     /** Notes the units that the last entry used for timers and for the work of earlier entries. */
-    void learnWorkBeforeItems(long work) {
+    public void learnWorkBeforeItems(long work) {
         workBeforeItems = work;
     }
 

@@ -71,8 +71,8 @@ public final class NodeMetrics implements AutoCloseable {
         log(raft);
         store(raft);
         flag("leader", "this node leads and serves sessions", () -> gateway.leaderTerm() != null);
-        gauge("connections", "Open session streams", gateway::connections);
-        gauge("queued.bytes", "Requests that are in no entry yet", gateway::queuedBytes);
+        gauge("connections", "Open session streams", gateway.streams()::connections);
+        gauge("queued.bytes", "Requests that are in no entry yet", gateway.streams()::queuedBytes);
         gauge("disk.free.bytes", "Free space on the volume of the data folder", () -> freeBytes);
         flag("stalled", "an operation on the disk of this node makes no progress", raft.stalls()::isStalled);
         flag("disk.low", "the disk of this node is low", disk::isLow);

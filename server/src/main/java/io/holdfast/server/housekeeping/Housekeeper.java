@@ -58,7 +58,7 @@ public final class Housekeeper implements AutoCloseable {
         this.stalls = new Ticker("stalls-" + config.self().name(), stallWatch::tick);
         this.disks = Executors.newSingleThreadScheduledExecutor(
                 task -> daemon(task, "disks-" + config.self().name()));
-        gateway.afterEachEntry(ticks::shortenPause);
+        gateway.streams().afterEachEntry(ticks::shortenPause);
         ticks.start();
         probes.start();
         stalls.start();
@@ -71,7 +71,7 @@ public final class Housekeeper implements AutoCloseable {
     /** Returns the milliseconds until the next tick. */
     private long tick() {
         boolean isUrgent = leaderDuties.tick();
-        isUrgent |= gateway.answerWaitingClients();
+        isUrgent |= gateway.streams().answerWaitingClients();
         raft.updateStaleness();
         return isUrgent ? Ticker.SHORT_MILLIS : LeaderDuties.IDLE_MILLIS;
     }
@@ -83,9 +83,9 @@ public final class Housekeeper implements AutoCloseable {
         raft.deleteAbandonedInstalls();
         disk.check();
         snapshots.tick();
-        gateway.endSilentStreams();
-        gateway.endExpiredLogins();
-        gateway.closeUnusedCursors();
+        gateway.streams().endSilentStreams();
+        gateway.streams().endExpiredLogins();
+        gateway.streams().closeUnusedCursors();
     }
 
     private void watchOthers() {

@@ -51,8 +51,9 @@ final class LeaderDuties {
         }
         expire(serving, now);
         pulse(serving, now);
-        gateway.serveWaitingClients(serving, now);
-        return gateway.resumeReading() || isBusy(serving, now);
+        gateway.log().confirmations().tick(serving);
+        gateway.streams().sendNotices(serving, now);
+        return gateway.streams().resumeReading() || isBusy(serving, now);
     }
 
     /** Returns whether a timer is due soon, or clients may still acknowledge the outcomes of recent commands. */
@@ -68,21 +69,22 @@ final class LeaderDuties {
     private void expire(LeaderTerm serving, long now) {
         List<SessionId> over = serving.leases().markExpired(now);
         if (!over.isEmpty()) {
-            gateway.expire(serving.term(), over);
+            gateway.operators().expire(serving.term(), over);
         }
     }
 
     private void pulse(LeaderTerm serving, long now) {
         long logTime = serving.clock().now();
-        boolean isTimerDue = serving.kernel().earliestTimer() <= logTime && gateway.isIdle();
+        boolean isTimerDue = serving.kernel().earliestTimer() <= logTime
+                && gateway.log().batcher().isIdle();
         boolean isLogIdle =
                 logTime - serving.kernel().logTime() > IDLE_PULSE_NANOS && now - lastPulse > IDLE_PULSE_NANOS;
         if (isTimerDue || isLogIdle) {
             lastPulse = now;
-            gateway.pulse();
-        } else if (gateway.isWaiting() && now - lastFlush > KEEP_ALIVE_NANOS) {
+            gateway.log().batcher().pulse();
+        } else if (gateway.log().batcher().isWaiting() && now - lastFlush > KEEP_ALIVE_NANOS) {
             lastFlush = now;
-            gateway.flush();
+            gateway.log().batcher().flush();
         }
     }
 }

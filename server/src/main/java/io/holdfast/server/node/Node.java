@@ -105,7 +105,7 @@ public final class Node implements AutoCloseable {
         GatewaySecurity checks =
                 new GatewaySecurity(security.authenticator(), security.audit(), applied::nameForRights);
         this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowDisk, checks);
-        this.changes = new MemberChanges(config, peers, gateway::version);
+        this.changes = new MemberChanges(config, peers, gateway.leadership()::version);
         this.nodeMetrics = new NodeMetrics(config, metrics, view::notReady);
     }
 
@@ -150,7 +150,7 @@ public final class Node implements AutoCloseable {
         NodeOperations operations =
                 new NodeOperations(config, view, gateway, changes, disk, memberDisks, () -> raft, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
-        services.add(gateway.bindService());
+        services.add(gateway.service().bindService());
         services.add(
                 new AdminService(config, view, gateway, peers, changes, operations, () -> raft, gatewayMetrics.limits())
                         .bindService());
@@ -199,7 +199,7 @@ public final class Node implements AutoCloseable {
             }
             ClusterBootstrap.Decision decision = new FirstStart(
                             config, folder, view, security.policy(), peers::identities)
-                    .await(version -> gateway.raiseVersion(0, version));
+                    .await(version -> gateway.leadership().raiseVersion(0, version));
             startRaft(decision.peers());
             // must be last: a leader that adds this node connects to its Raft port at once
             view.found(decision.state());
@@ -252,8 +252,9 @@ public final class Node implements AutoCloseable {
         List<Identity> answers = peers.identitiesInCluster();
         RaftNode now = raft;
         if (now != null && term != null && !now.peerSet().isChanging()) {
-            changes.ifIdle(() -> gateway.raiseVersion(
-                    term.term(), VersionAgreement.of(now.progress().members(), view.identity(), answers)));
+            changes.ifIdle(() -> gateway.leadership()
+                    .raiseVersion(
+                            term.term(), VersionAgreement.of(now.progress().members(), view.identity(), answers)));
         }
         return answers;
     }
@@ -331,7 +332,7 @@ public final class Node implements AutoCloseable {
             stopJoining(thread);
         }
         transferLeadership();
-        gateway.stop();
+        gateway.leadership().stop();
         if (housekeeper != null) {
             housekeeper.close();
         }

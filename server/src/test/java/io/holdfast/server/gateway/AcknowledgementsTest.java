@@ -52,14 +52,14 @@ class AcknowledgementsTest {
         ClientFrame frame = frame();
         int requested = client.requested.get();
         for (int i = 0; i < FRAMES; i++) {
-            stream.onNext(frame);
+            leader.callOf(stream).onNext(frame);
         }
         int taken = client.requested.get() - requested;
         assertThat(taken).as("frames after which the next one was requested").isBetween(4, FRAMES - 1);
 
         eventually("the client is read again", Duration.ofSeconds(10), () -> {
-            leader.gateway.pulse();
-            leader.gateway.resumeReading();
+            leader.gateway.log().batcher().pulse();
+            leader.gateway.streams().resumeReading();
             return client.requested.get() > requested + taken;
         });
     }

@@ -10,7 +10,6 @@ import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
 import java.util.Collections;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limits of a batch, and the estimates of work that it uses. */
@@ -33,12 +32,12 @@ class BatchRoomTest {
     private static GatewayRequest page() {
         Query.Builder page = Query.newBuilder();
         page.getDictBuilder().getPageBuilder().setLimit(10);
-        return new GatewayRequest.QueryRequest(page.build(), null, 1);
+        return new StreamRequest.QueryRequest(page.build(), null, 1, null);
     }
 
     private static GatewayRequest get(long answerBytes) {
-        RequestWindow window = new RequestWindow(null, new ResultSizes(), new AtomicLong());
-        return new GatewayRequest.QueryRequest(Requests.value(1, 1), null, 1, new WindowShare(window, answerBytes));
+
+        return new StreamRequest.QueryRequest(Requests.value(1, 1), null, 1, new WindowShare(null, answerBytes));
     }
 
     /** Adds the request until there is no room, and returns how often. */
@@ -66,7 +65,7 @@ class BatchRoomTest {
     void cursorRequest_isTheLastOneOfItsEntry() {
         room.add(add(1));
 
-        assertThat(room.add(new GatewayRequest.CursorRequest(7, null, 1))).isTrue();
+        assertThat(room.add(new StreamRequest.CursorRequest(7, null, 1, null))).isTrue();
         assertThat(room.add(add(1))).isFalse();
     }
 
@@ -118,7 +117,7 @@ class BatchRoomTest {
         assertThat(BatchRoom.cost(estimates, get(firstEstimate))).isLessThanOrEqualTo(FairQueue.QUANTUM);
         assertThat(BatchRoom.cost(estimates, GatewayRequest.Append.of(expiry))).isLessThanOrEqualTo(FairQueue.QUANTUM);
         assertThat(BatchRoom.cost(estimates, page())).isGreaterThan(FairQueue.QUANTUM);
-        assertThat(BatchRoom.cost(estimates, new GatewayRequest.CursorRequest(7, null, 1)))
+        assertThat(BatchRoom.cost(estimates, new StreamRequest.CursorRequest(7, null, 1, null)))
                 .isGreaterThan(FairQueue.QUANTUM);
     }
 }

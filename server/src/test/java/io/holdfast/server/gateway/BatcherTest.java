@@ -5,12 +5,15 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,16 +39,20 @@ class BatcherTest {
     private final Queue<CompletableFuture<Void>> applying = new ArrayDeque<>();
     private final AtomicInteger failures = new AtomicInteger();
     private final Kernel kernel = new Kernel(new MemoryStore());
-    private final GatewayMetrics metrics = new GatewayMetrics(new SimpleMeterRegistry());
+    private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    private final Configs configs = Configs.of("batches", Path.of("unused"), 1);
     private final Leadership leadership =
-            new Leadership("n1", 0, new SessionLimit(1, () -> 0, metrics.limits()), failures::incrementAndGet);
+            new Leadership(configs.node("n1"), new LimitMetrics(metrics), failures::incrementAndGet);
+    /** Supplies the batches. No entry is applied, so it receives no results. */
+    private final LeadingGateway results = new LeadingGateway(configs);
+
     private volatile Function<LogBatch, CompletableFuture<Void>> submit = this::append;
     private final Batcher batcher = new Batcher("batcher-test", IN_FLIGHT, MAX_BYTES, leadership, metrics);
 
     @BeforeEach
     void start() {
         leadership.leadershipGained(1, kernel, batch -> submit.apply(batch));
-        batcher.start(null); // no entry is applied, so there are no results
+        batcher.start(results.gateway.service()::newBatch);
     }
 
     private synchronized CompletableFuture<Void> append(LogBatch batch) {
@@ -97,6 +104,7 @@ class BatcherTest {
     @AfterEach
     void close() {
         batcher.close();
+        results.close();
     }
 
     @Test
@@ -114,7 +122,7 @@ class BatcherTest {
     @Test
     void thirdEntryInFlight_waitsUntilItIsFull() throws InterruptedException {
         try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
-            wide.start(null);
+            wide.start(results.gateway.service()::newBatch);
             for (int i = 1; i <= 2; i++) {
                 wide.add(work(i));
                 assertThat(nextBatch()).containsExactly(i);

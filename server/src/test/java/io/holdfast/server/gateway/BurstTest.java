@@ -3,7 +3,6 @@ package io.holdfast.server.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Command;
@@ -55,13 +54,11 @@ class BurstTest {
     /** Stream that has sent Hello. */
     private final class Client {
         final FakeClient transport = new FakeClient();
-        final SessionStream stream = (SessionStream) leader.gateway.connect(transport);
+        final SessionStream stream;
         long sequence;
 
         Client(Hello.Builder hello) {
-            stream.onNext(ClientFrame.newBuilder()
-                    .setHello(hello.setVersion(Limits.PROTOCOL_VERSION))
-                    .build());
+            stream = leader.hello(transport, hello);
         }
 
         boolean isWelcomed() {
@@ -76,12 +73,12 @@ class BurstTest {
             for (int i = 0; i < count; i++) {
                 ClientFrame.Builder frame = ClientFrame.newBuilder();
                 frame.getRequestsBuilder().addRequests(request.apply(++sequence));
-                stream.onNext(frame.build());
+                leader.callOf(stream).onNext(frame.build());
             }
         }
 
         Stream<Result> results() {
-            return transport.frames.stream().flatMap(frame -> frame.getResults().getResultsList().stream());
+            return transport.results().stream();
         }
 
         /** Sends a command, and returns the number of entries until its outcome. */
@@ -151,7 +148,9 @@ class BurstTest {
         for (int i = 0; i < 2; i++) {
             assertThat(bystander.call(number -> Requests.add(number, value, 1))).isLessThanOrEqualTo(MOST_ENTRIES);
         }
-        assertThat(leader.gateway.queuedBytes()).as("the burst is not over").isPositive();
+        assertThat(leader.gateway.streams().queuedBytes())
+                .as("the burst is not over")
+                .isPositive();
     }
 
     @Test
@@ -169,7 +168,9 @@ class BurstTest {
                 client.send(20, number -> Requests.request(Requests.put(number, dict, Requests.integer(1), large))));
 
         assertThat(bystander.call(number -> Requests.add(number, value, 1))).isLessThanOrEqualTo(MOST_ENTRIES);
-        assertThat(leader.gateway.queuedBytes()).as("the burst is not over").isPositive();
+        assertThat(leader.gateway.streams().queuedBytes())
+                .as("the burst is not over")
+                .isPositive();
     }
 
     @Test
@@ -205,7 +206,7 @@ class BurstTest {
 
         resumed.sequence = resumed.transport.frames.get(0).getWelcome().getLastSequence();
         assertThat(resumed.sequence).as("commands that came before it").isLessThan(EACH);
-        busy.subList(1, SESSIONS).forEach(client -> client.stream.onCompleted());
+        busy.subList(1, SESSIONS).forEach(client -> leader.callOf(client.stream).onCompleted());
         resumed.send(EACH - (int) resumed.sequence, number -> Requests.request(Requests.acquire(number, lock)));
         resumed.send(1, number -> Requests.request(Requests.add(number, value, 1)));
         applyUntil(() -> resumed.results().anyMatch(result -> result.getId() == EACH + 1));
@@ -222,7 +223,7 @@ class BurstTest {
         long idle = busy.get(1).key().getSession();
         applyUntil(() -> busy.get(0).stream.waitingBytes() == 0);
 
-        leader.gateway.expire(1, List.of(new SessionId(slow), new SessionId(idle)));
+        leader.gateway.operators().expire(1, List.of(new SessionId(slow), new SessionId(idle)));
 
         assertThat(applyUntil(() -> busy.get(1).transport.completed)).isLessThanOrEqualTo(MOST_ENTRIES);
         applyUntil(() -> busy.get(0).transport.completed);

@@ -4,10 +4,7 @@ package io.holdfast.server.gateway;
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.protocol.Limits;
-import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
-import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.server.fixture.Configs;
 import java.nio.file.Path;
@@ -20,19 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests clients that connect while the cluster elects a leader. */
 class ElectionTest {
-    private static final class Directory implements ClusterDirectory {
+    private static final class Directory extends EmptyDirectory {
         private volatile boolean electing;
         private volatile String leader = "n2:1";
-
-        @Override
-        public String cluster() {
-            return "";
-        }
-
-        @Override
-        public List<Member> members() {
-            return List.of();
-        }
 
         @Override
         public boolean isElecting() {
@@ -61,11 +48,7 @@ class ElectionTest {
     }
 
     private SessionStream hello() {
-        SessionStream stream = (SessionStream) node.gateway.connect(client);
-        stream.onNext(ClientFrame.newBuilder()
-                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION))
-                .build());
-        return stream;
+        return node.hello(client, Hello.newBuilder());
     }
 
     @Test
@@ -75,7 +58,7 @@ class ElectionTest {
 
         directory.leader = "n3:1";
         directory.electing = false;
-        node.gateway.answerWaitingClients();
+        node.gateway.streams().answerWaitingClients();
 
         assertThat(client.frames).hasSize(1);
         assertThat(client.frames.get(0).getNotLeader().getLeaderAddress()).isEqualTo("n3:1");
@@ -85,7 +68,7 @@ class ElectionTest {
     void client_isWelcomed_ifThisNodeIsElected() {
         hello();
         node.gateway.leadership().leadershipGained(2, node.kernel, node::apply);
-        node.gateway.answerWaitingClients();
+        node.gateway.streams().answerWaitingClients();
 
         eventually("it is welcomed", Duration.ofSeconds(10), () -> !client.frames.isEmpty());
         assertThat(client.frames.get(0).hasWelcome()).isTrue();

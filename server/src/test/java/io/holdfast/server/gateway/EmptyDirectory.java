@@ -6,7 +6,7 @@ import io.holdfast.protocol.v1.NotLeader;
 import java.util.List;
 
 /** Directory without members and without a leader. */
-final class EmptyDirectory implements ClusterDirectory {
+class EmptyDirectory implements ClusterDirectory {
     @Override
     public String cluster() {
         return "";

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
@@ -18,36 +17,24 @@ import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.Configs;
-import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
-import io.holdfast.statemachine.Kernel;
-import io.holdfast.statemachine.core.ApplyResult;
-import io.holdfast.statemachine.store.MemoryStore;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests keep-alives over separate streams. The test commits the entries. */
 class KeepAliveReceiverTest {
-    private final Kernel kernel = new Kernel(new MemoryStore());
-    private final AtomicLong index = new AtomicLong();
+
     private final BlockingQueue<Runnable> appended = new LinkedBlockingQueue<>();
-    private final Gateway gateway = new Gateway(
-            Configs.of("keep-alives", Path.of("unused"), 1).node("n1"),
-            new EmptyDirectory(),
-            new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty,
-            Securities.standalone());
+    private final LeadingGateway leader = new LeadingGateway(Configs.of("keep-alives", Path.of("unused"), 1));
+    private final Gateway gateway = leader.gateway;
     private final FakeClient client = new FakeClient();
     private final FakeTransport<KeepAliveAnswer> answers = new FakeTransport<>();
     private SessionStream stream;
@@ -55,18 +42,14 @@ class KeepAliveReceiverTest {
 
     private CompletableFuture<Void> append(LogBatch batch) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        appended.add(() -> {
-            ApplyResult applied = kernel.apply(index.incrementAndGet(), 1, batch.entry(), batch.listener());
-            batch.listener().applied(applied);
-            done.complete(null);
-        });
+        appended.add(() -> done.complete(leader.apply(batch).join()));
         return done;
     }
 
     /** Appends one more entry, and commits all entries in flight. */
     private void pulse() throws InterruptedException {
-        gateway.pulse();
-        while (!gateway.isIdle()) {
+        gateway.log().batcher().pulse();
+        while (!gateway.log().batcher().isIdle()) {
             Runnable entry = appended.poll(10, TimeUnit.MILLISECONDS);
             if (entry != null) {
                 entry.run();
@@ -76,21 +59,18 @@ class KeepAliveReceiverTest {
 
     @BeforeEach
     void open() throws InterruptedException {
-        gateway.leadership().leadershipGained(1, kernel, this::append);
+        gateway.leadership().leadershipGained(1, leader.kernel, this::append);
         stream = connect(client, Hello.newBuilder());
         key = client.frames.get(0).getWelcome().getSession();
     }
 
     @AfterEach
     void close() {
-        gateway.close();
+        leader.close();
     }
 
     private SessionStream connect(FakeClient by, Hello.Builder hello) throws InterruptedException {
-        SessionStream connected = (SessionStream) gateway.connect(by);
-        connected.onNext(ClientFrame.newBuilder()
-                .setHello(hello.setVersion(Limits.PROTOCOL_VERSION))
-                .build());
+        SessionStream connected = leader.hello(by, hello);
         pulse();
         assertThat(by.frames).anyMatch(ServerFrame::hasWelcome);
         return connected;
@@ -102,8 +82,8 @@ class KeepAliveReceiverTest {
 
     @Test
     void keepAlive_isAnswered_onlyOnceAnEntryThatWasAppendedLaterIsCommitted() throws InterruptedException {
-        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
-        gateway.pulse(); // an entry that was appended before
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
+        gateway.log().batcher().pulse(); // an entry that was appended before
         Runnable before = appended.poll(10, TimeUnit.SECONDS);
         own.onNext(keepAlive(7));
         before.run();
@@ -122,26 +102,30 @@ class KeepAliveReceiverTest {
     @Test
     void stream_ofAWrongSecret_orOfAnUnknownSession_isRefused() {
         FakeTransport<KeepAliveAnswer> thief = new FakeTransport<>();
-        gateway.keepAlive(thief)
+        gateway.service()
+                .keepAlive(thief)
                 .onNext(SessionKeepAlive.newBuilder()
                         .setSession(key.toBuilder().setSecret(ByteString.copyFrom(new byte[16])))
                         .build());
         assertThat(thief.status.getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
 
         FakeTransport<KeepAliveAnswer> stray = new FakeTransport<>();
-        gateway.keepAlive(stray)
+        gateway.service()
+                .keepAlive(stray)
                 .onNext(SessionKeepAlive.newBuilder()
                         .setSession(key.toBuilder().setSession(4_711))
                         .build());
         assertThat(stray.status.getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
-        assertThat(gateway.isWaiting()).as("nothing of theirs waits").isFalse();
+        assertThat(gateway.log().batcher().isWaiting())
+                .as("nothing of theirs waits")
+                .isFalse();
     }
 
     @Test
     void newerStream_endsTheOlder() throws InterruptedException {
-        gateway.keepAlive(answers).onNext(keepAlive(1));
+        gateway.service().keepAlive(answers).onNext(keepAlive(1));
         FakeTransport<KeepAliveAnswer> newer = new FakeTransport<>();
-        gateway.keepAlive(newer).onNext(keepAlive(2));
+        gateway.service().keepAlive(newer).onNext(keepAlive(2));
 
         assertThat(answers.status.getCode()).isEqualTo(Status.Code.ABORTED);
         pulse();
@@ -157,17 +141,17 @@ class KeepAliveReceiverTest {
                 gateway.leaderTerm().leases().remove(new SessionId(key.getSession()));
             }
         };
-        gateway.keepAlive(older).onNext(keepAlive(1));
-        gateway.keepAlive(answers).onNext(keepAlive(2));
+        gateway.service().keepAlive(older).onNext(keepAlive(1));
+        gateway.service().keepAlive(answers).onNext(keepAlive(2));
 
         assertThat(answers.status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test
     void stream_thatHasSentItsKey_isNotEndedAsSilent() {
-        gateway.keepAlive(answers).onNext(keepAlive(1));
+        gateway.service().keepAlive(answers).onNext(keepAlive(1));
         for (int i = 0; i <= NodeConfig.Counts.DEFAULT.unopenedConnections(); i++) {
-            gateway.keepAlive(new FakeTransport<>());
+            gateway.service().keepAlive(new FakeTransport<>());
         }
 
         assertThat(answers.completed).isFalse();
@@ -176,43 +160,44 @@ class KeepAliveReceiverTest {
     @Test
     void sessionWhoseConnectionIsGone_isNotConfirmed_orItsClientWouldCountLongerThanTheLeader()
             throws InterruptedException {
-        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
         own.onNext(keepAlive(1));
-        stream.onCompleted();
+        leader.callOf(stream).onCompleted();
 
         assertThat(answers.completed).isTrue();
-        gateway.keepAlive(answers).onNext(keepAlive(2)); // the session exists, but has no connection
+        gateway.service().keepAlive(answers).onNext(keepAlive(2)); // the session exists, but has no connection
         pulse();
         assertThat(answers.frames).isEmpty();
     }
 
     @Test
     void sessionThatIsTakenUpByAnotherConnection_getsAnotherStreamToo() throws InterruptedException {
-        gateway.keepAlive(answers).onNext(keepAlive(1));
+        gateway.service().keepAlive(answers).onNext(keepAlive(1));
         connect(new FakeClient(), Hello.newBuilder().setResume(key));
         assertThat(answers.status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test
     void nodeThatLeadsNoMore_endsAllStreams_andTakesNone() {
-        gateway.keepAlive(answers).onNext(keepAlive(1));
+        gateway.service().keepAlive(answers).onNext(keepAlive(1));
         gateway.leadership().leadershipLost(1);
         eventually("it is ended", Duration.ofSeconds(10), () -> answers.completed);
         assertThat(answers.status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
 
         FakeTransport<KeepAliveAnswer> late = new FakeTransport<>();
-        gateway.keepAlive(late).onNext(keepAlive(2));
+        gateway.service().keepAlive(late).onNext(keepAlive(2));
         assertThat(late.status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test
     void keepAlives_aboveTheLimit_areNotAnswered() throws InterruptedException {
-        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
         for (int i = 1; i <= 1_000; i++) {
             own.onNext(keepAlive(i));
-            stream.onNext(ClientFrame.newBuilder()
-                    .setKeepAlive(KeepAlive.newBuilder().setNonce(i))
-                    .build());
+            leader.callOf(stream)
+                    .onNext(ClientFrame.newBuilder()
+                            .setKeepAlive(KeepAlive.newBuilder().setNonce(i))
+                            .build());
         }
         pulse();
         assertThat(answers.frames).hasSize(KeepAliveReceiver.UNANSWERED);
@@ -233,40 +218,41 @@ class KeepAliveReceiverTest {
                 return CompletableFuture.completedFuture(null);
             }
         };
-        return new LeaderTerm(now.term(), kernel, log, new LogClock(0), now.leases(), new EntryPace(System::nanoTime));
+        return new LeaderTerm(
+                now.term(), leader.kernel, log, new LogClock(0), now.leases(), new EntryPace(System::nanoTime));
     }
 
     @Test
     void rounds_answerAnyNumberOfKeepAlives_andLeaveNoCallback() {
         LeaderTerm term = termWithRounds();
-        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
         for (int round = 1; round <= 2; round++) {
             int sent = round * KeepAliveReceiver.UNANSWERED;
             for (int i = 0; i < KeepAliveReceiver.UNANSWERED; i++) {
                 own.onNext(keepAlive(sent + i));
             }
             eventually("a round answers them", Duration.ofSeconds(10), () -> {
-                gateway.serveWaitingClients(term, System.nanoTime());
-                return answers.frames.size() == sent && !gateway.isWaiting();
+                gateway.log().confirmations().tick(term);
+                return answers.frames.size() == sent && !gateway.log().batcher().isWaiting();
             });
         }
     }
 
     @Test
     void closedStream_leavesNoCallback() {
-        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
         own.onNext(keepAlive(1));
-        assertThat(gateway.isWaiting()).isTrue();
+        assertThat(gateway.log().batcher().isWaiting()).isTrue();
 
         own.onCompleted();
-        gateway.serveWaitingClients(gateway.leaderTerm(), System.nanoTime());
-        assertThat(gateway.isWaiting()).isFalse();
+        gateway.log().confirmations().tick(gateway.leaderTerm());
+        assertThat(gateway.log().batcher().isWaiting()).isFalse();
     }
 
     @Test
     void client_thatDoesNotReadItsAnswers_hasTheLastOneKept() throws InterruptedException {
         answers.ready = false;
-        StreamObserver<SessionKeepAlive> own = gateway.keepAlive(answers);
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
         own.onNext(keepAlive(1));
         own.onNext(keepAlive(2));
         pulse();

@@ -5,7 +5,9 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.raft.LogBatch;
@@ -15,27 +17,32 @@ import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Gateway without a cluster. It leads in term 1, and each batch is committed and applied immediately. */
-final class LeadingGateway implements AutoCloseable {
+public final class LeadingGateway implements AutoCloseable {
     final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     final Kernel kernel = new Kernel(new MemoryStore());
-    final Gateway gateway;
+    public final Gateway gateway;
+    final StreamContext context;
     /** Budget of work of each entry; 0 for the budget that the gateway chooses. */
     volatile int work;
 
     private final AtomicLong index = new AtomicLong();
+    private final Map<SessionStream, SessionCall> calls = new ConcurrentHashMap<>();
 
-    LeadingGateway(Configs configs) {
+    public LeadingGateway(Configs configs) {
         this(configs, new EmptyDirectory());
     }
 
     LeadingGateway(Configs configs, ClusterDirectory directory) {
         gateway = new Gateway(
                 configs.node("n1"), directory, new GatewayMetrics(metrics), Optional::empty, Securities.standalone());
+        context = gateway.service().context;
         gateway.leadership().leadershipGained(1, kernel, this::apply);
     }
 
@@ -49,14 +56,46 @@ final class LeadingGateway implements AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
+    /** Connects a client that sends nothing yet. */
+    SessionStream connect(FakeTransport<ServerFrame> client) {
+        SessionCall call = (SessionCall) gateway.service().connect(client);
+        calls.put(call.stream, call);
+        return call.stream;
+    }
+
+    /** Returns the receiver of the frames that the client of the stream sends. */
+    SessionCall callOf(SessionStream stream) {
+        return calls.get(stream);
+    }
+
+    /** Connects a client, and sends its Hello. */
+    SessionStream hello(FakeTransport<ServerFrame> client, Hello.Builder hello) {
+        SessionStream stream = connect(client);
+        callOf(stream)
+                .onNext(ClientFrame.newBuilder()
+                        .setHello(hello.setVersion(Limits.PROTOCOL_VERSION))
+                        .build());
+        return stream;
+    }
+
     /** Connects a client, and opens its session. */
     SessionStream greet(FakeClient client) {
-        SessionStream stream = (SessionStream) gateway.connect(client);
-        stream.onNext(ClientFrame.newBuilder()
-                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION))
-                .build());
+        return greet(client, Hello.newBuilder());
+    }
+
+    SessionStream greet(FakeClient client, Hello.Builder hello) {
+        SessionStream stream = hello(client, hello);
         eventually("it is welcomed", Duration.ofSeconds(10), () -> !client.frames.isEmpty());
         return stream;
+    }
+
+    /** Sends the commands in one frame. */
+    void send(SessionStream over, Command... commands) {
+        ClientFrame.Builder frame = ClientFrame.newBuilder();
+        for (Command command : commands) {
+            frame.getRequestsBuilder().addRequestsBuilder().setCommand(command);
+        }
+        callOf(over).onNext(frame.build());
     }
 
     @Override

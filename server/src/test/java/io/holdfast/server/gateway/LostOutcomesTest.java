@@ -29,7 +29,7 @@ class LostOutcomesTest {
 
     private final LeadingGateway leader = new LeadingGateway(Configs.of("lost", Path.of("unused"), 1));
     private final FakeClient first = new FakeClient();
-    private final SessionStream stream = (SessionStream) leader.gateway.connect(first);
+    private final SessionStream stream = leader.connect(first);
     private SessionKey lost;
     private long sequence;
     private long queue;
@@ -37,7 +37,8 @@ class LostOutcomesTest {
 
     @BeforeEach
     void take() throws TextFormat.ParseException {
-        stream.onNext(TextFormat.parse("hello { version: 1 acknowledges_at_once: true }", ClientFrame.class));
+        leader.callOf(stream)
+                .onNext(TextFormat.parse("hello { version: 1 acknowledges_at_once: true }", ClientFrame.class));
         eventually("it is welcomed", PATIENCE, () -> !first.frames.isEmpty());
         lost = first.frames.get(0).getWelcome().getSession();
         queue = open("queue {}");
@@ -61,7 +62,7 @@ class LostOutcomesTest {
 
     private Reply call(String command) throws TextFormat.ParseException {
         String frame = "requests { requests { command { sequence: " + ++sequence + " " + command + " } } }";
-        stream.onNext(TextFormat.parse(frame, ClientFrame.class));
+        leader.callOf(stream).onNext(TextFormat.parse(frame, ClientFrame.class));
         eventually("it is answered", PATIENCE, () -> first.frames.size() > sequence);
         return first.frames
                 .get((int) sequence)
@@ -73,11 +74,7 @@ class LostOutcomesTest {
 
     private FakeClient report(SessionKey key, List<Long> received) {
         FakeClient next = new FakeClient();
-        Hello.Builder hello =
-                Hello.newBuilder().setVersion(1).setLostSession(key).addAllLostReceived(received);
-        leader.gateway
-                .connect(next)
-                .onNext(ClientFrame.newBuilder().setHello(hello).build());
+        leader.hello(next, Hello.newBuilder().setLostSession(key).addAllLostReceived(received));
         return next;
     }
 
@@ -108,7 +105,7 @@ class LostOutcomesTest {
         FakeClient next;
         synchronized (leader) { // no entry is applied meanwhile
             next = report(lost, List.of(FIRST_TAKE));
-            stream.closeSession();
+            stream.window.closeSession();
         }
         assertReturned(next, 1, 1);
     }
@@ -119,7 +116,7 @@ class LostOutcomesTest {
                 lost.toBuilder().setSecret(ByteString.copyFromUtf8("a guess")).build();
         FakeClient next = report(wrong, List.of(FIRST_TAKE, ACQUIRE));
         eventually("it is welcomed", PATIENCE, () -> !next.frames.isEmpty());
-        stream.closeSession();
+        stream.window.closeSession();
 
         assertReturned(next, 2, 1);
     }

@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Limits;
-import io.holdfast.protocol.v1.ClientFrame;
-import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Hello;
-import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.protocol.v1.SessionKey;
@@ -66,21 +63,12 @@ class LostSessionTest {
     }
 
     private SessionStream connect(FakeTransport<ServerFrame> client, SessionKey lost) {
-        SessionStream connected = (SessionStream) leader.gateway.connect(client);
-        connected.onNext(ClientFrame.newBuilder().setHello(hello(lost)).build());
-        return connected;
-    }
-
-    private void send(Command command) {
-        stream.onNext(ClientFrame.newBuilder()
-                .setRequests(io.holdfast.protocol.v1.Requests.newBuilder()
-                        .addRequests(Request.newBuilder().setCommand(command)))
-                .build());
+        return leader.hello(client, hello(lost).toBuilder());
     }
 
     /** Acquires a lock, and waits for it many more times. */
     private void waitForMuch() {
-        send(Requests.openLock(1, "lock"));
+        leader.send(stream, Requests.openLock(1, "lock"));
         eventually("the lock is there", PATIENCE, () -> first.frames.size() == 2);
         long lock = first.frames
                 .get(1)
@@ -91,9 +79,12 @@ class LostSessionTest {
                 .getOpened()
                 .getObject();
         for (int i = 0; i <= WAITS; i++) {
-            send(Requests.acquire(2 + i, lock));
+            leader.send(stream, Requests.acquire(2 + i, lock));
         }
-        eventually("all are applied", PATIENCE, () -> leader.gateway.isIdle());
+        eventually(
+                "all are applied",
+                PATIENCE,
+                () -> leader.gateway.log().batcher().isIdle());
     }
 
     @Test
@@ -129,7 +120,7 @@ class LostSessionTest {
 
         synchronized (leader) { // no entry is applied meanwhile, so the first connection is not welcomed
             SessionStream abandoned = connect(impatient, lost);
-            abandoned.onError(new IllegalStateException("the client does not wait any longer"));
+            leader.callOf(abandoned).onError(new IllegalStateException("the client does not wait any longer"));
             connect(next, lost);
         }
 
@@ -140,13 +131,10 @@ class LostSessionTest {
 
     @Test
     void lostSession_isEnded_evenIfItsClientHasGoneMeanwhile() {
-        SessionStream gone = (SessionStream) leader.gateway.connect(new FakeClient());
-        gone.onError(new IllegalStateException("the client has gone"));
+        SessionStream gone = leader.connect(new FakeClient());
+        leader.callOf(gone).onError(new IllegalStateException("the client has gone"));
 
-        leader.gateway
-                .context
-                .handshake()
-                .hello(Objects.requireNonNull(leader.gateway.leaderTerm()), gone, hello(lost));
+        leader.context.handshake.hello(Objects.requireNonNull(leader.gateway.leaderTerm()), gone, hello(lost));
 
         eventually("it has ended", PATIENCE, () -> leader.kernel.sessionCount() == 0);
     }
@@ -160,7 +148,7 @@ class LostSessionTest {
         eventually("it is welcomed", PATIENCE, () -> opened.session() != null);
         assertThat(stream.isClosed()).isFalse();
         assertThat(leader.kernel.sessionCount()).isEqualTo(2);
-        opened.closeSession();
+        opened.window.closeSession();
         eventually("there is room", PATIENCE, () -> leader.kernel.sessionCount() == 1);
 
         SessionStream third =

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
-import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.server.fixture.Configs;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,21 +18,7 @@ import org.junit.jupiter.api.Test;
 class LostTermTest {
     private final CountDownLatch mayEnd = new CountDownLatch(1);
     private final LeadingGateway node =
-            new LeadingGateway(Configs.of("terms", Path.of("unused"), 1), new ClusterDirectory() {
-                @Override
-                public String cluster() {
-                    return "";
-                }
-
-                @Override
-                public List<Member> members() {
-                    return List.of();
-                }
-
-                @Override
-                public boolean isElecting() {
-                    return false;
-                }
+            new LeadingGateway(Configs.of("terms", Path.of("unused"), 1), new EmptyDirectory() {
 
                 @Override
                 public NotLeader hint() {
@@ -58,12 +42,12 @@ class LostTermTest {
         FakeClient old = new FakeClient();
         node.greet(old);
         FakeTransport<KeepAliveAnswer> oldKeepAlives = new FakeTransport<>();
-        node.gateway.keepAlive(oldKeepAlives);
+        node.gateway.service().keepAlive(oldKeepAlives);
         node.gateway.leadership().leadershipLost(1);
         node.gateway.leadership().leadershipGained(2, node.kernel, node::apply);
         SessionStream next = node.greet(new FakeClient());
         FakeTransport<KeepAliveAnswer> nextKeepAlives = new FakeTransport<>();
-        node.gateway.keepAlive(nextKeepAlives);
+        node.gateway.service().keepAlive(nextKeepAlives);
 
         mayEnd.countDown();
 

@@ -4,12 +4,10 @@ package io.holdfast.server.gateway;
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
 import io.holdfast.protocol.v1.Member;
-import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.raft.LogBatch;
@@ -30,25 +28,11 @@ class NoticesTest {
     private final FakeClient client = new FakeClient();
     private long now = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
 
-    private final class Directory implements ClusterDirectory {
-        @Override
-        public String cluster() {
-            return "";
-        }
+    private final class Directory extends EmptyDirectory {
 
         @Override
         public List<Member> members() {
             return List.copyOf(members);
-        }
-
-        @Override
-        public boolean isElecting() {
-            return false;
-        }
-
-        @Override
-        public NotLeader hint() {
-            return NotLeader.getDefaultInstance();
         }
     }
 
@@ -62,11 +46,7 @@ class NoticesTest {
     }
 
     private SessionStream hello(boolean accepts) {
-        SessionStream stream = (SessionStream) leader.gateway.connect(client);
-        stream.onNext(ClientFrame.newBuilder()
-                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).setAcceptsNotices(accepts))
-                .build());
-        return stream;
+        return leader.hello(client, Hello.newBuilder().setAcceptsNotices(accepts));
     }
 
     private void awaitWelcome() {
@@ -78,14 +58,16 @@ class NoticesTest {
 
     private void tick(long nanos) {
         now += nanos;
-        leader.gateway.serveWaitingClients(leader.gateway.leaderTerm(), now);
+        leader.gateway.log().confirmations().tick(leader.gateway.leaderTerm());
+        leader.gateway.streams().sendNotices(leader.gateway.leaderTerm(), now);
     }
 
     private void tickAndKeepAlive(SessionStream stream) {
         tick(Notices.WAITING_NANOS);
-        stream.onNext(ClientFrame.newBuilder()
-                .setKeepAlive(KeepAlive.newBuilder().setNonce(1))
-                .build());
+        leader.callOf(stream)
+                .onNext(ClientFrame.newBuilder()
+                        .setKeepAlive(KeepAlive.newBuilder().setNonce(1))
+                        .build());
     }
 
     private List<List<Member>> notices() {

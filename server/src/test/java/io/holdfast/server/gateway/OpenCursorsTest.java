@@ -11,20 +11,16 @@ import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.fixture.Configs;
-import io.holdfast.server.fixture.Securities;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreReader;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,20 +33,15 @@ class OpenCursorsTest {
     private volatile CompletableFuture<Void> scans = CompletableFuture.completedFuture(null);
 
     private final Kernel kernel = new Kernel(new CountingStore());
-    private final Gateway gateway = new Gateway(
-            Configs.of("cursors", Path.of("unused"), 1).node("n1"),
-            new EmptyDirectory(),
-            new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty,
-            Securities.standalone());
+    private final LeadingGateway leader = new LeadingGateway(Configs.of("cursors", Path.of("unused"), 1));
     private final OpenCursors cursors = new OpenCursors("n1");
     private final FakeClient client = new FakeClient();
-    private final SessionStream stream = (SessionStream) gateway.connect(client);
+    private final SessionStream stream = leader.connect(client);
 
     @AfterEach
     void close() {
         cursors.close();
-        gateway.close();
+        leader.close();
         assertThat(snapshots).hasValue(0);
     }
 
@@ -63,8 +54,7 @@ class OpenCursorsTest {
     /** Returns the answer to a query of a cursor. */
     private Answer ask(SessionStream by, FakeClient receiver, Query.Builder query) {
         int before = receiver.frames.size();
-        cursors.query(
-                by, query.build(), new WindowShare(new RequestWindow(by, new ResultSizes(), new AtomicLong()), 0));
+        cursors.query(by, query.build(), by.window.take(0));
         eventually("it is answered", Duration.ofSeconds(10), () -> receiver.frames.size() > before);
         return receiver.frames.get(before).getResults().getResults(0).getAnswer();
     }
@@ -98,7 +88,7 @@ class OpenCursorsTest {
     void cursor_ofAnotherStream_isLost() {
         long cursor = opened();
         FakeClient other = new FakeClient();
-        SessionStream thief = (SessionStream) gateway.connect(other);
+        SessionStream thief = leader.connect(other);
         assertThat(refused(ask(thief, other, names(cursor)))).isEqualTo(RefusalCode.CURSOR_LOST);
         assertThat(ask(cursor).hasNames()).isTrue();
     }
@@ -115,7 +105,7 @@ class OpenCursorsTest {
     }
 
     private SessionStream streamOf(long user, FakeClient receiver) {
-        SessionStream connected = (SessionStream) gateway.connect(receiver);
+        SessionStream connected = leader.connect(receiver);
         connected.identity.attached(new Caller(user, 0));
         return connected;
     }
@@ -141,7 +131,7 @@ class OpenCursorsTest {
         FakeClient receiver = new FakeClient();
         SessionStream other = streamOf(2, receiver);
         long cursor = cursors.open(greedy, kernel).getCursor().getCursor();
-        RequestWindow window = new RequestWindow(greedy, new ResultSizes(), new AtomicLong());
+        RequestWindow window = greedy.window;
         scans = new CompletableFuture<>();
         try {
             cursors.query(greedy, names(cursor).build(), window.take(0));
@@ -184,10 +174,7 @@ class OpenCursorsTest {
         long cursor = opened();
         scans = new CompletableFuture<>();
         try {
-            cursors.query(
-                    stream,
-                    names(cursor).build(),
-                    new RequestWindow(stream, new ResultSizes(), new AtomicLong()).take(0));
+            cursors.query(stream, names(cursor).build(), stream.window.take(0));
             eventually("the thread waits", Duration.ofSeconds(30), () -> scans.getNumberOfDependents() > 0);
 
             assertThat(CompletableFuture.runAsync(() -> cursors.closeAll(stream)))

@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.fixture.Configs;
-import io.holdfast.server.fixture.Securities;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,19 +19,14 @@ class OpenStreamsTest {
     private static final long HELLO = TimeUnit.SECONDS.toNanos(UnopenedStreams.FIRST_MESSAGE_SECONDS);
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final Gateway gateway = new Gateway(
-            Configs.of("streams", Path.of("unused"), 1).node("n1"),
-            new EmptyDirectory(),
-            new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty,
-            Securities.standalone());
+    private final LeadingGateway leader = new LeadingGateway(Configs.of("streams", Path.of("unused"), 1));
     private final List<FakeClient> clients = new ArrayList<>();
     private UnopenedStreams unopened;
     private boolean hasUsers;
 
     @AfterEach
     void close() {
-        gateway.close();
+        leader.close();
     }
 
     private OpenStreams streams(int connections, int most) {
@@ -45,7 +38,7 @@ class OpenStreamsTest {
     private SessionStream connect(OpenStreams streams, long now) {
         FakeClient client = new FakeClient();
         clients.add(client);
-        SessionStream stream = (SessionStream) gateway.connect(client);
+        SessionStream stream = leader.connect(client);
         streams.add(stream, now);
         return stream;
     }

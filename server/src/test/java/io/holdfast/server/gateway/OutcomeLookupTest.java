@@ -4,7 +4,6 @@ package io.holdfast.server.gateway;
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Command;
@@ -12,66 +11,35 @@ import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.Recall;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
-import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.Welcome;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Requests;
-import io.holdfast.server.fixture.Securities;
-import io.holdfast.server.raft.LogBatch;
-import io.holdfast.statemachine.Kernel;
-import io.holdfast.statemachine.core.ApplyResult;
-import io.holdfast.statemachine.store.MemoryStore;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the outcomes of earlier commands that a resumed session requests. */
 class OutcomeLookupTest {
-    private final Kernel kernel = new Kernel(new MemoryStore());
-    private final AtomicLong index = new AtomicLong();
-    private final Gateway gateway = new Gateway(
-            Configs.of("recalls", Path.of("unused"), 1).node("n1"),
-            new EmptyDirectory(),
-            new GatewayMetrics(new SimpleMeterRegistry()),
-            Optional::empty,
-            Securities.standalone());
 
-    private CompletableFuture<Void> apply(LogBatch batch) {
-        ApplyResult applied = kernel.apply(index.incrementAndGet(), 1, batch.entry(), batch.listener());
-        batch.listener().applied(applied);
-        return CompletableFuture.completedFuture(null);
-    }
+    private final LeadingGateway leader = new LeadingGateway(Configs.of("recalls", Path.of("unused"), 1));
 
     @AfterEach
     void close() {
-        gateway.close();
-    }
-
-    private SessionStream connect(FakeClient by, Hello.Builder hello) {
-        SessionStream stream = (SessionStream) gateway.connect(by);
-        stream.onNext(ClientFrame.newBuilder()
-                .setHello(hello.setVersion(Limits.PROTOCOL_VERSION))
-                .build());
-        eventually("it is welcomed", Duration.ofSeconds(10), () -> !by.frames.isEmpty());
-        return stream;
+        leader.close();
     }
 
     private static Welcome welcome(FakeClient of) {
         return of.frames.get(0).getWelcome();
     }
 
-    private static void send(SessionStream over, Request.Builder... requests) {
+    private void send(SessionStream over, Request.Builder... requests) {
         io.holdfast.protocol.v1.Requests.Builder frame = io.holdfast.protocol.v1.Requests.newBuilder();
         for (Request.Builder request : requests) {
             frame.addRequests(request);
         }
-        over.onNext(ClientFrame.newBuilder().setRequests(frame).build());
+        leader.callOf(over).onNext(ClientFrame.newBuilder().setRequests(frame).build());
     }
 
     private static Request.Builder command(Command command) {
@@ -82,24 +50,17 @@ class OutcomeLookupTest {
         return Request.newBuilder().setRecall(Recall.newBuilder().setSequence(sequence));
     }
 
-    private static List<Result> results(FakeClient of) {
-        return of.frames.stream()
-                .filter(ServerFrame::hasResults)
-                .flatMap(frame -> frame.getResults().getResultsList().stream())
-                .toList();
-    }
-
     private static List<Result> awaitResults(FakeClient of, int count) {
         eventually(
-                "it has its results", Duration.ofSeconds(10), () -> results(of).size() >= count);
-        return results(of);
+                "it has its results", Duration.ofSeconds(10), () -> of.results().size() >= count);
+        return of.results();
     }
 
     @Test
     void recall_givesTheOutcome_orSaysThatItWaits_orNothing() {
-        gateway.leadership().leadershipGained(1, kernel, this::apply);
+
         FakeClient first = new FakeClient();
-        SessionStream stream = connect(first, Hello.newBuilder());
+        SessionStream stream = leader.greet(first);
         assertThat(welcome(first).getLastSequence()).isZero();
         send(stream, command(Requests.openLock(1, "l")));
         long lock =
@@ -115,15 +76,15 @@ class OutcomeLookupTest {
 
         FakeClient second = new FakeClient();
         SessionStream again =
-                connect(second, Hello.newBuilder().setResume(welcome(first).getSession()));
+                leader.greet(second, Hello.newBuilder().setResume(welcome(first).getSession()));
         assertThat(welcome(second).getLastSequence()).isEqualTo(4);
         send(again, recall(1), recall(2), recall(3), recall(4), recall(5));
 
         List<Result> reported = awaitResults(second, 3);
         assertThat(reported).extracting(Result::getId).containsExactly(2L, 3L, 4L);
-        assertThat(reported.get(0)).isEqualTo(results(first).get(1));
+        assertThat(reported.get(0)).isEqualTo(first.results().get(1));
         assertThat(reported.get(1).hasParked()).isTrue();
-        assertThat(reported.get(2)).isEqualTo(results(first).get(2));
+        assertThat(reported.get(2)).isEqualTo(first.results().get(2));
     }
 
     private static Request.Builder acknowledge(Long... sequences) {
@@ -132,14 +93,14 @@ class OutcomeLookupTest {
 
     @Test
     void acknowledgement_goesWithTheNextEntry_inItsPlace() {
-        gateway.leadership().leadershipGained(1, kernel, this::apply);
+
         FakeClient client = new FakeClient();
-        SessionStream stream = connect(client, Hello.newBuilder());
+        SessionStream stream = leader.greet(client);
         send(stream, command(Requests.openLock(1, "l")));
         awaitResults(client, 1);
-        long entries = index.get();
+        long entries = leader.kernel.appliedIndex();
         send(stream, acknowledge(1L));
-        assertThat(index).as("it causes none").hasValue(entries);
+        assertThat(leader.kernel.appliedIndex()).as("it causes none").isEqualTo(entries);
 
         send(stream, recall(1), command(Requests.openValue(2, "v")));
 

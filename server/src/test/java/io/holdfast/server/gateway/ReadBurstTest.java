@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,8 +56,8 @@ class ReadBurstTest {
         eventually(
                 "all are answered",
                 Duration.ofSeconds(30),
-                () -> results(client).filter(Result::hasAnswer).count() == 2 * QUERIES);
-        assertThat(results(client).filter(result -> result.hasAnswer() && result.getId() < QUERIES))
+                () -> client.results().stream().filter(Result::hasAnswer).count() == 2 * QUERIES);
+        assertThat(client.results().stream().filter(result -> result.hasAnswer() && result.getId() < QUERIES))
                 .hasSize(QUERIES)
                 .allSatisfy(result -> assertThat(
                                 result.getAnswer().getDict().getFound().getValue())
@@ -88,11 +87,11 @@ class ReadBurstTest {
 
             assertThat(stream.isClosed()).isTrue();
             assertThat(light.isClosed()).isFalse();
-            assertThat(results(bystander)).singleElement().matches(Result::hasAnswer);
+            assertThat(bystander.results().stream()).singleElement().matches(Result::hasAnswer);
         } finally {
             resumed.complete(null);
         }
-        eventually("the thread has room again", Duration.ofSeconds(30), leader.gateway.delivery::canAnswerLater);
+        eventually("the thread has room again", Duration.ofSeconds(30), leader.context.delivery::canAnswerLater);
     }
 
     /** Returns a dict in which a read of key 0 takes 2,500 units of work. */
@@ -114,7 +113,7 @@ class ReadBurstTest {
         Command.Builder open = Command.newBuilder();
         open.getOpenBuilder().setName("dict").getParametersBuilder().setDict(DictParameters.getDefaultInstance());
         apply(List.of(append(open)));
-        return results(client)
+        return client.results().stream()
                 .findFirst()
                 .orElseThrow()
                 .getOutcome()
@@ -123,12 +122,8 @@ class ReadBurstTest {
                 .getObject();
     }
 
-    private static Stream<Result> results(FakeClient of) {
-        return List.copyOf(of.frames).stream().flatMap(frame -> frame.getResults().getResultsList().stream());
-    }
-
     private void apply(List<GatewayRequest> requests) {
-        RequestBatch batch = new RequestBatch(leader.gateway.leaderTerm(), leader.gateway.delivery);
+        RequestBatch batch = new RequestBatch(leader.gateway.leaderTerm(), leader.context.delivery);
         requests.forEach(batch::add);
         leader.apply(batch.toBatch(ClusterVersions.LATEST)).join();
     }
@@ -152,7 +147,7 @@ class ReadBurstTest {
     private static GatewayRequest get(SessionStream from, long id, long dict, long key) {
         Query.Builder get = Query.newBuilder().setId(id);
         get.getDictBuilder().setObject(dict).getGetBuilder().setKey(integer(key));
-        return new GatewayRequest.QueryRequest(get.build(), from, 1);
+        return new StreamRequest.QueryRequest(get.build(), from, 1, null);
     }
 
     private static Value integer(long number) {

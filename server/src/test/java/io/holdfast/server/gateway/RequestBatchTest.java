@@ -44,8 +44,8 @@ class RequestBatchTest {
     @Test
     void query_thatFails_isRefusedAsInternal_andTheEntryIsApplied() {
         SessionStream stream = leader.greet(client);
-        RequestBatch batch = new RequestBatch(blind, gateway.delivery); // fails, because the term has no kernel
-        batch.add(new GatewayRequest.QueryRequest(Query.newBuilder().setId(7).build(), stream, 1));
+        RequestBatch batch = new RequestBatch(blind, leader.context.delivery); // fails, because the term has no kernel
+        batch.add(new StreamRequest.QueryRequest(Query.newBuilder().setId(7).build(), stream, 1, null));
         batch.add(new GatewayRequest.Append(mark(), 1));
         long applied = kernel.appliedIndex();
 
@@ -61,7 +61,7 @@ class RequestBatchTest {
 
     @Test
     void stateRead_thatFails_doesNotPreventOthers() {
-        RequestBatch batch = new RequestBatch(blind, gateway.delivery);
+        RequestBatch batch = new RequestBatch(blind, leader.context.delivery);
         CompletableFuture<Long> seen = new CompletableFuture<>();
         batch.add(new GatewayRequest.StateRead(context -> {
             throw new IllegalArgumentException("a fault");
@@ -75,7 +75,7 @@ class RequestBatchTest {
 
     @Test
     void commitCallback_runsBeforeTheEntryIsApplied_evenIfAnotherFails() {
-        RequestBatch batch = new RequestBatch(blind, gateway.delivery);
+        RequestBatch batch = new RequestBatch(blind, leader.context.delivery);
         long applied = kernel.appliedIndex();
         CompletableFuture<Long> confirmed = new CompletableFuture<>();
         batch.add(new GatewayRequest.CommitCallback(() -> {
@@ -90,7 +90,7 @@ class RequestBatchTest {
 
     @Test
     void store_thatCannotBeRead_failsTheEntry() {
-        RequestBatch batch = new RequestBatch(blind, gateway.delivery);
+        RequestBatch batch = new RequestBatch(blind, leader.context.delivery);
         batch.add(new GatewayRequest.StateRead(context -> {
             throw new StoreException("the disk is gone", new IllegalStateException());
         }));
@@ -105,20 +105,20 @@ class RequestBatchTest {
         SessionStream other = leader.greet(otherClient);
         SessionStream stream = leader.greet(client);
         client.broken = new IllegalStateException("call is closed");
-        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
-        batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
-        batch.add(new GatewayRequest.QueryRequest(Requests.value(8, 1), other, 1));
+        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), leader.context.delivery);
+        batch.add(new StreamRequest.QueryRequest(Requests.value(7, 1), stream, 1, null));
+        batch.add(new StreamRequest.QueryRequest(Requests.value(8, 1), other, 1, null));
 
         assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
         assertThat(otherClient.frames).anyMatch(ServerFrame::hasResults);
-        assertThat(gateway.connections()).isEqualTo(1);
+        assertThat(gateway.streams().connections()).isEqualTo(1);
     }
 
     @Test
     void failedDelivery_endsAllStreams_soThatClientsSendAgain() {
         leader.greet(client);
-        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
+        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), leader.context.delivery);
         batch.add(new GatewayRequest.GarbageCollection(open(), null)); // fails, because there is no future
 
         assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
@@ -134,9 +134,9 @@ class RequestBatchTest {
         SessionStream stream = leader.greet(client);
         client.broken = new OutOfMemoryError(
                 "Cannot reserve 4194304 bytes of direct buffer memory (allocated: 536870912, limit: 536870912)");
-        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
-        batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
-        batch.add(new GatewayRequest.QueryRequest(Requests.value(8, 1), other, 1));
+        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), leader.context.delivery);
+        batch.add(new StreamRequest.QueryRequest(Requests.value(7, 1), stream, 1, null));
+        batch.add(new StreamRequest.QueryRequest(Requests.value(8, 1), other, 1, null));
 
         assertThat(leader.apply(batch.toBatch(ClusterVersions.LATEST))).isCompleted();
 
@@ -150,8 +150,8 @@ class RequestBatchTest {
     void fullHeap_isFatalForTheNode() {
         SessionStream stream = leader.greet(client);
         client.broken = new OutOfMemoryError("Java heap space");
-        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
-        batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
+        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), leader.context.delivery);
+        batch.add(new StreamRequest.QueryRequest(Requests.value(7, 1), stream, 1, null));
         LogBatch appended = batch.toBatch(ClusterVersions.LATEST);
 
         assertThatThrownBy(() -> leader.apply(appended)).isInstanceOf(OutOfMemoryError.class);
@@ -160,10 +160,10 @@ class RequestBatchTest {
     @Test
     void query_ofAStreamThatMissedABatch_isNotAnswered() {
         SessionStream stream = leader.greet(client);
-        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), gateway.delivery);
-        batch.add(new GatewayRequest.QueryRequest(Requests.value(7, 1), stream, 1));
+        RequestBatch batch = new RequestBatch(gateway.leaderTerm(), leader.context.delivery);
+        batch.add(new StreamRequest.QueryRequest(Requests.value(7, 1), stream, 1, null));
         LogBatch appended = batch.toBatch(ClusterVersions.LATEST);
-        gateway.delivery.failed(); // as after a failed batch: earlier commands may be missing
+        leader.context.delivery.failed(); // as after a failed batch: earlier commands may be missing
 
         assertThat(leader.apply(appended)).isCompleted();
 
@@ -175,7 +175,7 @@ class RequestBatchTest {
         AtomicLong now = new AtomicLong();
         EntryPace pace = new EntryPace(() -> now.getAndAdd(100_000_000)); // each reading of the clock is 100 ms later
         LeaderTerm slow = term(kernel, pace);
-        RequestBatch batch = new RequestBatch(slow, gateway.delivery);
+        RequestBatch batch = new RequestBatch(slow, leader.context.delivery);
         for (int i = 0; i < 400; i++) {
             batch.add(new GatewayRequest.Append(open(), 1));
         }
@@ -184,7 +184,7 @@ class RequestBatchTest {
 
         assertThat(leader.apply(appended)).isCompleted();
 
-        int next = new RequestBatch(slow, gateway.delivery)
+        int next = new RequestBatch(slow, leader.context.delivery)
                 .toBatch(ClusterVersions.LATEST)
                 .entry()
                 .getWork();
@@ -195,7 +195,7 @@ class RequestBatchTest {
     void timeOfQueries_doesNotCountForTheEntry() {
         AtomicLong now = new AtomicLong(-7_000_000_000L); // System.nanoTime may be negative
         EntryPace pace = new EntryPace(now::get);
-        RequestBatch batch = new RequestBatch(term(kernel, pace), gateway.delivery);
+        RequestBatch batch = new RequestBatch(term(kernel, pace), leader.context.delivery);
         for (int i = 0; i < 400; i++) {
             batch.add(new GatewayRequest.Append(open(), 1));
         }

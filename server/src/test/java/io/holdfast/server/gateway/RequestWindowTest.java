@@ -43,37 +43,39 @@ class RequestWindowTest {
     private RuntimeException fault;
     private final List<RuntimeException> faults = new ArrayList<>();
     private final ResultSizes sizes = new ResultSizes();
-    private final RequestWindow intake = new RequestWindow(
-            new RequestWindow.Target() {
-                @Override
-                public void forward(Request request, int bytes, WindowShare share) {
-                    if (fault != null) {
-                        throw fault;
-                    }
-                    forwarded.add(request == null ? -1 : request.getQuery().getId());
-                    shares.add(share);
-                    if (request != null) {
-                        acknowledged.addAll(request.getAcknowledge().getSequencesList());
-                    }
-                }
+    private final RequestWindow intake = new RequestWindow(new Recorder(), sizes, all);
 
-                @Override
-                public boolean hasRoom() {
-                    return hasRoom;
-                }
+    private class Recorder implements RequestWindow.Target {
+        @Override
+        public void forward(Request request, int bytes, WindowShare share) {
+            if (fault != null) {
+                throw fault;
+            }
+            forwarded.add(request.getQuery().getId());
+            shares.add(share);
+            acknowledged.addAll(request.getAcknowledge().getSequencesList());
+        }
 
-                @Override
-                public long unsentBytes() {
-                    return unsent;
-                }
+        @Override
+        public void closeSession(WindowShare share) {
+            forwarded.add(-1L);
+        }
 
-                @Override
-                public void failed(RuntimeException failure) {
-                    faults.add(failure);
-                }
-            },
-            sizes,
-            all);
+        @Override
+        public boolean hasRoom() {
+            return hasRoom;
+        }
+
+        @Override
+        public long unsentBytes() {
+            return unsent;
+        }
+
+        @Override
+        public void failed(RuntimeException failure) {
+            faults.add(failure);
+        }
+    }
 
     private static Request query(long id) {
         return Request.newBuilder()
@@ -201,8 +203,7 @@ class RequestWindowTest {
     @Test
     void end_staysBehindTheRequestsBeforeIt() {
         ask(10);
-        intake.add(null);
-        intake.pump();
+        intake.closeSession();
         assertThat(forwarded).doesNotContain(-1L);
         new ArrayList<>(shares).forEach(WindowShare::release);
         assertThat(forwarded).hasSize(11).endsWith(10L, -1L);
@@ -230,7 +231,7 @@ class RequestWindowTest {
         intake.add(Request.newBuilder()
                 .setAcknowledge(Acknowledge.newBuilder().addSequences(1_501))
                 .build());
-        intake.add(null);
+        intake.closeSession();
 
         intake.close();
 
@@ -305,28 +306,14 @@ class RequestWindowTest {
     void manyThreads_forwardEachRequestOnce() throws InterruptedException {
         AtomicInteger count = new AtomicInteger();
         CountDownLatch all = new CountDownLatch(4_000);
+        hasRoom = false;
         RequestWindow shared = new RequestWindow(
-                new RequestWindow.Target() {
+                new Recorder() {
                     @Override
                     public void forward(Request request, int bytes, WindowShare share) {
                         count.incrementAndGet();
                         all.countDown();
                         new Thread(share::release).start();
-                    }
-
-                    @Override
-                    public boolean hasRoom() {
-                        return false;
-                    }
-
-                    @Override
-                    public long unsentBytes() {
-                        return 0;
-                    }
-
-                    @Override
-                    public void failed(RuntimeException failure) {
-                        throw failure;
                     }
                 },
                 new ResultSizes(),
@@ -338,5 +325,6 @@ class RequestWindowTest {
         all.await();
         assertThat(count).hasValue(4_000);
         assertThat(shared.isEmpty()).isTrue();
+        assertThat(faults).isEmpty();
     }
 }

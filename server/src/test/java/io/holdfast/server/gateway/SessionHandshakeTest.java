@@ -7,12 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
-import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.raft.LogBatch;
-import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,20 +31,19 @@ class SessionHandshakeTest {
     }
 
     private SessionStream connected() {
-        return (SessionStream) gateway.connect(new FakeClient());
+        return leader.connect(new FakeClient());
     }
 
-    private static GatewayRequest.SessionOpening opening(SessionStream stream) {
+    private GatewayRequest opening(SessionStream stream) {
         OpenSession open = OpenSession.newBuilder()
                 .setTtlNanos(Duration.ofSeconds(10).toNanos())
                 .setSecret(ByteString.copyFromUtf8("secret"))
                 .build();
-        return new GatewayRequest.SessionOpening(
-                LogItem.newBuilder().setOpen(open).build(), stream);
+        return leader.context.handshake.opening(stream, open);
     }
 
-    private static void abandon(SessionStream stream) {
-        stream.onError(new IllegalStateException("the client has gone"));
+    private void abandon(SessionStream stream) {
+        leader.callOf(stream).onError(new IllegalStateException("the client has gone"));
     }
 
     /** The field is unsigned, so a client in another language may request more than the maximum of a long. */
@@ -54,13 +51,7 @@ class SessionHandshakeTest {
     void timeToLive_howeverLong_isKeptWithinTheLimit() {
         for (long asked : new long[] {Long.MAX_VALUE, Long.MIN_VALUE, -1}) {
             FakeClient client = new FakeClient();
-            SessionStream stream = (SessionStream) gateway.connect(client);
-            stream.onNext(ClientFrame.newBuilder()
-                    .setHello(Hello.newBuilder()
-                            .setVersion(Limits.PROTOCOL_VERSION)
-                            .setTtlMillis(asked))
-                    .build());
-            eventually("it is welcomed", Duration.ofSeconds(10), () -> !client.frames.isEmpty());
+            leader.greet(client, Hello.newBuilder().setTtlMillis(asked));
 
             assertThat(client.frames.get(0).getWelcome().getTtlMillis())
                     .isEqualTo(configs.node("n1").sessions().maxTtl().toMillis());
@@ -71,7 +62,7 @@ class SessionHandshakeTest {
     void session_isNotOpened_forAClientThatHasGoneBefore() {
         SessionStream stream = connected();
         abandon(stream);
-        RequestBatch works = new RequestBatch(serving, gateway.delivery);
+        RequestBatch works = new RequestBatch(serving, leader.context.delivery);
 
         works.add(opening(stream));
 
@@ -81,7 +72,7 @@ class SessionHandshakeTest {
     @Test
     void session_isClosedAtOnce_whoseClientHasGoneMeanwhile() {
         SessionStream stream = connected();
-        RequestBatch works = new RequestBatch(serving, gateway.delivery);
+        RequestBatch works = new RequestBatch(serving, leader.context.delivery);
         works.add(opening(stream));
         LogBatch batch = works.toBatch(ClusterVersions.LATEST);
         abandon(stream);
@@ -100,19 +91,14 @@ class SessionHandshakeTest {
         SessionStream ended = connected();
         abandon(ended);
 
-        gateway.context
-                .handshake()
-                .hello(
-                        serving,
-                        ended,
-                        Hello.newBuilder()
-                                .setVersion(Limits.PROTOCOL_VERSION)
-                                .setResume(key)
-                                .build());
-        SessionStream last = connected();
-        last.onNext(ClientFrame.newBuilder()
-                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION))
-                .build());
+        leader.context.handshake.hello(
+                serving,
+                ended,
+                Hello.newBuilder()
+                        .setVersion(Limits.PROTOCOL_VERSION)
+                        .setResume(key)
+                        .build());
+        SessionStream last = leader.hello(new FakeClient(), Hello.newBuilder());
         eventually("what comes later is done", Duration.ofSeconds(10), () -> last.session() != null);
 
         assertThat(current.isClosed()).isFalse();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.statemachine.rows.SessionRow;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,10 @@ class SessionLeasesTest {
     private static final long DRIFT = 100;
     private static final SessionId A = new SessionId(7);
     private static final SessionId B = new SessionId(9);
+    private static final SessionRow ROW = SessionRow.newBuilder()
+            .setTtl(nanos(TTL))
+            .setSecret(ByteString.copyFromUtf8("secret"))
+            .build();
 
     private final SessionLeases leases = new SessionLeases(nanos(GRACE));
 
@@ -29,7 +34,7 @@ class SessionLeasesTest {
     }
 
     private void attach(SessionId session, long millis) {
-        leases.attach(session, nanos(TTL), at(millis));
+        leases.attach(session, ROW, at(millis));
         leases.confirm(session);
     }
 
@@ -58,12 +63,12 @@ class SessionLeasesTest {
     @Test
     void keepAlive_afterTheEndWasProposed_isNotAnswered() {
         attach(A, 0);
-        assertThat(leases.isConnected(A)).isTrue();
+        assertThat(leases.mayAnswer(A)).isTrue();
 
         assertThat(expiredAt(20_000)).containsExactly(A);
 
         assertThat(leases.renew(A, at(20_001))).isFalse();
-        assertThat(leases.isConnected(A)).isFalse();
+        assertThat(leases.mayAnswer(A)).isFalse();
     }
 
     @Test
@@ -97,7 +102,7 @@ class SessionLeasesTest {
 
     @Test
     void connectionThatWasGivenUpBeforeAnythingCameThroughIt_isNoSignOfDeath() {
-        leases.attach(A, nanos(TTL), at(0));
+        leases.attach(A, ROW, at(0));
         leases.detach(A, at(1_000));
         assertThat(expiredAt(1_000 + GRACE + 1)).isEmpty();
         assertThat(expiredAt(TTL + DRIFT)).isEmpty();
@@ -106,7 +111,7 @@ class SessionLeasesTest {
 
     @Test
     void connectionThroughWhichAKeepAliveCame_countsAsOneWhenItIsGone() {
-        leases.attach(A, nanos(TTL), at(0));
+        leases.attach(A, ROW, at(0));
         leases.renew(A, at(500));
         leases.detach(A, at(1_000));
         assertThat(expiredAt(1_000 + GRACE + 1)).containsExactly(A);
@@ -116,10 +121,10 @@ class SessionLeasesTest {
     void connectionThatIsGone_leavesNothingToConfirm_untilTheSessionComesBack() {
         attach(A, 0);
         leases.detach(A, at(1_000));
-        assertThat(leases.isConnected(A)).isFalse();
+        assertThat(leases.mayAnswer(A)).isFalse();
 
         attach(A, 1_500);
-        assertThat(leases.isConnected(A)).isTrue();
+        assertThat(leases.mayAnswer(A)).isTrue();
     }
 
     @Test
@@ -140,14 +145,14 @@ class SessionLeasesTest {
 
         attach(A, 4_001);
 
-        assertThat(leases.isConnected(A)).isFalse();
+        assertThat(leases.mayAnswer(A)).isFalse();
         assertThat(leases.renew(A, at(4_002))).isFalse();
         assertThat(expiredAt(5_001)).containsExactly(A);
     }
 
     @Test
     void inheritedSession_hasAFullTimeToLive_toComeBackIn() {
-        leases.restore(A, nanos(TTL), at(0));
+        leases.restore(A, ROW, at(0));
 
         assertThat(expiredAt(GRACE + 1)).isEmpty();
         assertThat(expiredAt(TTL + DRIFT)).isEmpty();
@@ -185,8 +190,8 @@ class SessionLeasesTest {
         leases.remove(A);
 
         assertThat(leases.renew(A, at(1))).isFalse();
-        assertThat(leases.isConnected(A)).isFalse();
-        assertThat(leases.idleNanos(A, at(1))).isNull();
+        assertThat(leases.mayAnswer(A)).isFalse();
+        assertThat(leases.hasSecret(A, ROW.getSecret())).isFalse();
         assertThat(expiredAt(30_000)).isEmpty();
     }
 
@@ -206,18 +211,10 @@ class SessionLeasesTest {
     }
 
     @Test
-    void silence_isTheTimeSinceTheLastSign() {
-        attach(A, 0);
-        assertThat(leases.renew(A, at(300))).isTrue();
-
-        assertThat(leases.idleNanos(A, at(1_000))).isEqualTo(nanos(700));
-    }
-
-    @Test
     void grace_doesNotRun_whileAConnectionWaitsToTakeTheSessionUp() {
         ByteString secret = ByteString.copyFromUtf8("secret");
         attach(A, 0);
-        leases.setSecret(A, secret);
+
         leases.detach(A, at(1_000));
 
         assertThat(leases.claim(A, secret, at(2_000))).isTrue();
@@ -233,7 +230,7 @@ class SessionLeasesTest {
     @Test
     void claim_withAWrongSecret_orOfAnExpiredSession_fails() {
         attach(A, 0);
-        leases.setSecret(A, ByteString.copyFromUtf8("secret"));
+
         leases.detach(A, at(0));
 
         assertThat(leases.claim(A, ByteString.copyFromUtf8("guess"), at(1_000))).isFalse();

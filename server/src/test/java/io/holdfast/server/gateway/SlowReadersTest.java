@@ -9,9 +9,7 @@ import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.KeepAlive;
-import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
-import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.ValueAnswer;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Requests;
@@ -58,21 +56,6 @@ class SlowReadersTest {
         }
     }
 
-    private static List<Result> results(FakeClient of) {
-        return of.frames.stream()
-                .filter(ServerFrame::hasResults)
-                .flatMap(frame -> frame.getResults().getResultsList().stream())
-                .toList();
-    }
-
-    private static ClientFrame frame(Command... commands) {
-        io.holdfast.protocol.v1.Requests.Builder requests = io.holdfast.protocol.v1.Requests.newBuilder();
-        for (Command command : commands) {
-            requests.addRequests(Request.newBuilder().setCommand(command));
-        }
-        return ClientFrame.newBuilder().setRequests(requests).build();
-    }
-
     private long unsent() {
         return (long) leader.metrics.get("holdfast.unsent.bytes").gauge().value();
     }
@@ -102,15 +85,15 @@ class SlowReadersTest {
         client.ready = false;
         int before = client.frames.size();
         answer(stream, 5);
-        stream.answer(7);
-        stream.answer(8);
+        stream.answerKeepAlive(7);
+        stream.answerKeepAlive(8);
         assertThat(client.frames).hasSize(before);
         assertThat(unsent()).isBetween(5L * MIB, 5L * MIB + 1_000);
 
         client.drain();
         assertThat(client.frames.get(before).getKeepAlive().getNonce()).isEqualTo(8);
         assertThat(client.frames).hasSize(before + 6);
-        assertThat(results(client)).extracting(Result::getId).containsExactly(0L, 1L, 2L, 3L, 4L);
+        assertThat(client.results()).extracting(Result::getId).containsExactly(0L, 1L, 2L, 3L, 4L);
         assertThat(unsent()).isZero();
     }
 
@@ -150,7 +133,7 @@ class SlowReadersTest {
         answer(stream, 16);
         assertThat(client.status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(client.status.getDescription()).contains("The client has not read");
-        assertThat(gateway.connections()).isZero();
+        assertThat(gateway.streams().connections()).isZero();
         assertThat(unsent()).isZero();
         assertThat(ended()).isEqualTo(1);
         assertThat(refused("unsent-bytes-per-stream")).isEqualTo(1);
@@ -204,21 +187,21 @@ class SlowReadersTest {
 
     @Test
     void requests_waitForTheReader_andItsFramesWithThem_andOthersGoOn() {
-        stream.onNext(frame(Requests.openValue(1, "v")));
-        eventually("it is open", Duration.ofSeconds(10), () -> results(client).size() == 1);
-        long value = results(client).get(0).getOutcome().getDone().getOpened().getObject();
+        leader.send(stream, Requests.openValue(1, "v"));
+        eventually("it is open", Duration.ofSeconds(10), () -> client.results().size() == 1);
+        long value = client.results().get(0).getOutcome().getDone().getOpened().getObject();
         client.ready = false;
         answer(stream, 5); // more than the window
         int requested = client.requested.get();
         Command[] large = {Requests.openValue(2, "x".repeat(400)), Requests.add(3, value, 1)};
-        stream.onNext(frame(large));
+        leader.send(stream, large);
         assertThat(client.requested).as("room for more").hasValue(requested + 1);
-        assertThat(gateway.queuedBytes()).isPositive();
+        assertThat(gateway.streams().queuedBytes()).isPositive();
 
         FakeClient other = new FakeClient();
-        leader.greet(other).onNext(frame(Requests.add(1, value, 1)));
-        eventually("others go on", Duration.ofSeconds(10), () -> results(other).size() == 1);
-        assertThat(results(other)
+        leader.send(leader.greet(other), Requests.add(1, value, 1));
+        eventually("others go on", Duration.ofSeconds(10), () -> other.results().size() == 1);
+        assertThat(other.results()
                         .get(0)
                         .getOutcome()
                         .getDone()
@@ -229,21 +212,25 @@ class SlowReadersTest {
                 .isEqualTo(1);
 
         client.drain();
-        eventually("it goes on", Duration.ofSeconds(10), () -> results(client).size() == 8);
-        assertThat(gateway.queuedBytes()).isZero();
+        eventually("it goes on", Duration.ofSeconds(10), () -> client.results().size() == 8);
+        assertThat(gateway.streams().queuedBytes()).isZero();
     }
 
     @Test
     void keepAlive_isNotBehindRequestsThatWait() {
         client.ready = false;
         answer(stream, 5);
-        stream.onNext(frame(Requests.openValue(1, "v")));
-        stream.onNext(ClientFrame.newBuilder()
-                .setKeepAlive(KeepAlive.newBuilder().setNonce(3))
-                .build());
+        leader.send(stream, Requests.openValue(1, "v"));
+        leader.callOf(stream)
+                .onNext(ClientFrame.newBuilder()
+                        .setKeepAlive(KeepAlive.newBuilder().setNonce(3))
+                        .build());
         int before = client.frames.size();
-        gateway.pulse();
-        eventually("the keep-alive is confirmed", Duration.ofSeconds(10), gateway::isIdle);
+        gateway.log().batcher().pulse();
+        eventually(
+                "the keep-alive is confirmed",
+                Duration.ofSeconds(10),
+                gateway.log().batcher()::isIdle);
         client.drain();
         assertThat(client.frames.get(before).getKeepAlive().getNonce()).isEqualTo(3);
     }
@@ -253,15 +240,15 @@ class SlowReadersTest {
         client.ready = false;
         answer(stream, 5);
         int requested = client.requested.get();
-        stream.onNext(frame(largePut(1)));
-        stream.onNext(frame(largePut(2)));
+        leader.send(stream, largePut(1));
+        leader.send(stream, largePut(2));
         assertThat(client.requested).as("two fill its quarter").hasValue(requested + 1);
         assertThat(leader.metrics.get("holdfast.streams.paused").gauge().value())
                 .isEqualTo(1);
 
         client.drain();
         eventually("it is read again", Duration.ofSeconds(10), () -> {
-            gateway.resumeReading();
+            gateway.streams().resumeReading();
             return client.requested.get() == requested + 2;
         });
     }
@@ -276,17 +263,17 @@ class SlowReadersTest {
             stalled.add(each);
             answer(of, 4);
             for (int put = 0; put < 2 + i / 3; put++) {
-                of.onNext(frame(largePut(put + 1)));
+                leader.send(of, largePut(put + 1));
             }
         }
-        assertThat(gateway.queuedBytes()).isGreaterThan(QUEUED);
+        assertThat(gateway.streams().queuedBytes()).isGreaterThan(QUEUED);
         long now = System.nanoTime();
-        gateway.context.flow().endStalled(now);
+        leader.context.flow.endStalled(now);
         assertThat(stalled).as("not at once").noneMatch(each -> each.completed);
-        gateway.context.flow().endStalled(now + Duration.ofSeconds(3).toNanos());
+        leader.context.flow.endStalled(now + Duration.ofSeconds(3).toNanos());
         assertThat(stalled).filteredOn(each -> each.completed).containsExactly(stalled.get(3));
         assertThat(stalled.get(3).status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-        assertThat(gateway.queuedBytes()).isLessThan(QUEUED);
+        assertThat(gateway.streams().queuedBytes()).isLessThan(QUEUED);
     }
 
     @Test
@@ -309,13 +296,13 @@ class SlowReadersTest {
             SessionStream of = leader.greet(each);
             each.ready = false;
             answer(of, 4);
-            of.onNext(frame(largePut(1)));
-            of.onNext(frame(largePut(2)));
+            leader.send(of, largePut(1));
+            leader.send(of, largePut(2));
         }
-        assertThat(gateway.queuedBytes()).isGreaterThan(QUEUED);
+        assertThat(gateway.streams().queuedBytes()).isGreaterThan(QUEUED);
         int requested = client.requested.get();
 
-        stream.onNext(frame(Requests.openValue(1, "v")));
+        leader.send(stream, Requests.openValue(1, "v"));
 
         assertThat(client.requested).hasValue(requested + 1);
     }

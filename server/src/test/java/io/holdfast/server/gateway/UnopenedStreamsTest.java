@@ -111,23 +111,23 @@ class UnopenedStreamsTest {
                 Optional::empty,
                 Securities.standalone())) {
             FakeTransport<KeepAliveAnswer> keepAlive = new FakeTransport<>();
-            gateway.keepAlive(keepAlive);
+            gateway.service().keepAlive(keepAlive);
             FakeClient client = new FakeClient();
-            gateway.connect(client);
+            gateway.service().connect(client);
             FakeTransport<KeepAliveAnswer> third = new FakeTransport<>();
-            StreamObserver<SessionKeepAlive> thirdStream = gateway.keepAlive(third);
+            StreamObserver<SessionKeepAlive> thirdStream = gateway.service().keepAlive(third);
 
             assertThat(keepAlive.status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
             assertThat(keepAlive.status.getDescription()).contains(UnopenedStreams.NAME);
             assertThat(client.frames).isEmpty();
 
-            gateway.keepAlive(new FakeTransport<>());
+            gateway.service().keepAlive(new FakeTransport<>());
             assertThat(client.frames).singleElement().matches(ServerFrame::hasRefused);
             assertThat(client.frames.get(0).getRefused().getRetry()).isTrue();
             assertThat(client.frames.get(0).getRefused().getDetail()).contains(UnopenedStreams.NAME);
 
             thirdStream.onCompleted();
-            gateway.connect(new FakeClient());
+            gateway.service().connect(new FakeClient());
             assertThat(refused()).as("one has ended by itself").isEqualTo(2);
             assertThat(third.status).isEqualTo(Status.OK);
         }
