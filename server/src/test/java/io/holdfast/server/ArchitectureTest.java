@@ -31,7 +31,7 @@ class ArchitectureTest {
 
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.gateway\\.Operations(\\$.*)?")
+                .haveNameNotMatching(".*\\.gateway\\.log\\.Operations(\\$.*)?")
                 .should()
                 .dependOnClassesThat(
                         DescribedPredicate.describe("are messages of one kind", used -> messages.contains(outer(used))))

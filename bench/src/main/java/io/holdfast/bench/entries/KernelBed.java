@@ -7,7 +7,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
-import io.holdfast.server.gateway.EntryPace;
+import io.holdfast.server.gateway.log.EntryPace;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;

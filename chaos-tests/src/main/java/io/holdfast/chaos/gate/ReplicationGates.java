@@ -14,27 +14,28 @@ final class ReplicationGates implements Gates {
     /** Makes the leader answer queries from its own state, without the confirmation of a majority. */
     private static final List<SourcePatch> LOCAL_READS = List.of(
             inServer(
-                    "gateway/RequestRouter.java",
+                    "gateway/stream/RequestRouter.java",
                     "batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share));",
                     """
-                    stream.add(query.getId(), Leadership.state.answerStale(query, stream.identity.caller()).answer());
+                    var state = io.holdfast.server.gateway.log.Leadership.state;
+                    stream.add(query.getId(), state.answerStale(query, stream.identity.caller()).answer());
                     stream.flush();
                     share.release();
                     """),
             inServer(
-                    "gateway/Leadership.java",
+                    "gateway/log/Leadership.java",
                     "private long endedTerm;",
-                    "private long endedTerm; static Kernel state;"),
-            inServer("gateway/Leadership.java", "sessionLimit.clear();", "sessionLimit.clear(); state = kernel;"));
+                    "private long endedTerm; public static Kernel state;"),
+            inServer("gateway/log/Leadership.java", "sessionLimit.clear();", "sessionLimit.clear(); state = kernel;"));
 
     /** Makes a deposed leader keep its streams for 8 s, as if its lease still ran. */
     private static final List<SourcePatch> LONG_LEASE = List.of(
-            inServer("gateway/Leadership.java", "endStreams.run();", """
+            inServer("gateway/log/Leadership.java", "endStreams.run();", """
             java.util.concurrent.CompletableFuture.delayedExecutor(8, java.util.concurrent.TimeUnit.SECONDS)
                     .execute(endStreams);
             """),
             inServer(
-                    "gateway/SessionCall.java",
+                    "gateway/stream/SessionCall.java",
                     "stream.notLeader(context.directory.hint());",
                     "frame.getRequests().getRequestsList().forEach(stream.window::add); stream.window.pump();"));
 
@@ -57,7 +58,7 @@ final class ReplicationGates implements Gates {
                     "exactly-once",
                     "counter",
                     "reset-clients",
-                    inServer("gateway/SessionHandshake.java", ".setLastSequence(row.getLastSequence())", ""),
+                    inServer("gateway/stream/SessionHandshake.java", ".setLastSequence(row.getLastSequence())", ""),
                     inStateMachine("core/Replies.java", "if (sequence <= row.getLastSequence()) {", """
                     if (sequence <= row.getLastSequence()) {
                         if (command.hasValue()) context.kinds().apply(context, command);
@@ -68,7 +69,7 @@ final class ReplicationGates implements Gates {
                     "counter",
                     "",
                     inServer(
-                            "gateway/ResultDelivery.java",
+                            "gateway/stream/ResultDelivery.java",
                             "streams.of(completion.session());",
                             "completion.sequence() == 100 ? null : streams.of(completion.session());")),
             new RedGate(
@@ -77,7 +78,7 @@ final class ReplicationGates implements Gates {
                     "counter",
                     "transfer-leadership",
                     inServer(
-                            "gateway/Leadership.java",
+                            "gateway/log/Leadership.java",
                             "row.row(), now)",
                             "row.row().toBuilder().setTtl(0).build(), now)")),
             new RedGate(

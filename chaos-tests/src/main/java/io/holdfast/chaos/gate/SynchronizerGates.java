@@ -44,7 +44,7 @@ final class SynchronizerGates implements Gates {
                     "lease",
                     "lock",
                     "pause-client",
-                    inServer("gateway/SessionLease.java", "ttlNanos + DRIFT_NANOS", "ttlNanos / 2")),
+                    inServer("gateway/lease/SessionLease.java", "ttlNanos + DRIFT_NANOS", "ttlNanos / 2")),
             new RedGate(
                     "lock-kept-after-expiry",
                     "liveness",

@@ -98,7 +98,7 @@ class HeapBugsIT {
 
     private static Stream<BrokenBound> boundsOfTheGateway() {
         SourcePatch noWindow =
-                inServer("gateway/RequestWindow.java", "WINDOW_BYTES = 4L << 20", "WINDOW_BYTES = 4L << 40");
+                inServer("gateway/stream/RequestWindow.java", "WINDOW_BYTES = 4L << 20", "WINDOW_BYTES = 4L << 40");
         return Stream.of(
                 BrokenBound.of(
                         "the outcomes of an entry",
@@ -112,7 +112,7 @@ class HeapBugsIT {
                         "of unsent-bytes-per-stream",
                         noWindow, // no request is taken from a client that does not read
                         inServer(
-                                "gateway/FlowControl.java",
+                                "gateway/stream/FlowControl.java",
                                 "unsentBytes() > UNSENT_BYTES_PER_STREAM",
                                 "unsentBytes() < 0")),
                 BrokenBound.of(
@@ -120,14 +120,17 @@ class HeapBugsIT {
                         SLOW_READERS,
                         "of limits.unsent-bytes",
                         inServer(
-                                "gateway/FlowControl.java",
+                                "gateway/stream/FlowControl.java",
                                 "unsentBytes.get() > limits.unsentBytes()",
                                 "unsentBytes.get() < 0")),
                 BrokenBound.of(
                         "the streams without a message",
                         MUTE,
                         "of limits.unopened-connections",
-                        inServer("gateway/UnopenedStreams.java", "streams.size() > limit ?", "streams.size() < 0 ?")));
+                        inServer(
+                                "gateway/stream/UnopenedStreams.java",
+                                "streams.size() > limit ?",
+                                "streams.size() < 0 ?")));
     }
 
     static List<HeapLoad> loads() {

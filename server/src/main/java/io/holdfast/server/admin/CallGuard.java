@@ -21,7 +21,7 @@ import io.holdfast.server.access.NodePolicy;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
-import io.holdfast.server.gateway.ClientConnections;
+import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.statemachine.access.Policy;
 import java.util.Objects;
 import java.util.Set;

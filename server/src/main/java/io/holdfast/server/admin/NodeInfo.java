@@ -3,7 +3,7 @@ package io.holdfast.server.admin;
 
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
-import io.holdfast.server.gateway.ClusterDirectory;
+import io.holdfast.server.gateway.stream.ClusterDirectory;
 
 /** State of a node, for operators and for other nodes. */
 public interface NodeInfo extends ClusterDirectory {

@@ -2,6 +2,20 @@
 package io.holdfast.server.gateway;
 
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.gateway.admission.Admission;
+import io.holdfast.server.gateway.admission.GatewaySecurity;
+import io.holdfast.server.gateway.admission.LowDisk;
+import io.holdfast.server.gateway.log.Batcher;
+import io.holdfast.server.gateway.log.Confirmations;
+import io.holdfast.server.gateway.log.LeaderLog;
+import io.holdfast.server.gateway.log.LeaderTerm;
+import io.holdfast.server.gateway.log.Leadership;
+import io.holdfast.server.gateway.log.OperatorRequests;
+import io.holdfast.server.gateway.log.VersionGate;
+import io.holdfast.server.gateway.stream.ClusterDirectory;
+import io.holdfast.server.gateway.stream.GatewayMetrics;
+import io.holdfast.server.gateway.stream.SessionService;
+import io.holdfast.server.gateway.stream.StreamUpkeep;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -3,7 +3,7 @@ package io.holdfast.server.housekeeping;
 
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.gateway.Gateway;
-import io.holdfast.server.gateway.LeaderTerm;
+import io.holdfast.server.gateway.log.LeaderTerm;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

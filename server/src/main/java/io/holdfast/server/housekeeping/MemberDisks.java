@@ -3,7 +3,7 @@ package io.holdfast.server.housekeeping;
 
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
-import io.holdfast.server.gateway.LowDisk;
+import io.holdfast.server.gateway.admission.LowDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
 package io.holdfast.server.housekeeping;
 
 import io.holdfast.server.gateway.Gateway;
-import io.holdfast.server.gateway.LeaderTerm;
+import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.raft.FatalErrorHandler;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.Kernel;

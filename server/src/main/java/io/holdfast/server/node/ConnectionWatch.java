@@ -5,7 +5,7 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
-import io.holdfast.server.gateway.ClientConnection;
+import io.holdfast.server.gateway.connection.ClientConnection;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.util.concurrent.TimeUnit;
 

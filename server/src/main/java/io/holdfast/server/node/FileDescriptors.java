@@ -3,7 +3,7 @@ package io.holdfast.server.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.holdfast.server.access.UserShares;
-import io.holdfast.server.gateway.ConnectionReserve;
+import io.holdfast.server.gateway.connection.ConnectionReserve;
 import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

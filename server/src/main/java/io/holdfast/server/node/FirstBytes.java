@@ -6,7 +6,7 @@ import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.holdfast.server.gateway.ClientConnection;
+import io.holdfast.server.gateway.connection.ClientConnection;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

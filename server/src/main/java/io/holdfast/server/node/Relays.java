@@ -16,7 +16,7 @@ import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
-import io.holdfast.server.gateway.ClientConnection;
+import io.holdfast.server.gateway.connection.ClientConnection;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.config.NodeConfig;
-import io.holdfast.server.gateway.LowDisk;
+import io.holdfast.server.gateway.admission.LowDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

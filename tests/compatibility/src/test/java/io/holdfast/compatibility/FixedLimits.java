@@ -31,7 +31,7 @@ final class FixedLimits {
             "bytes of a message to a node", "server.node.ClientPort.MAX_MESSAGE_BYTES",
             "bytes of the headers of a call", "server.node.ClientPort.MAX_HEADER_BYTES",
             "calls on one connection", "server.node.ClientPort.CALLS_PER_CONNECTION",
-            "cursors of a node", "server.gateway.OpenCursors.CURSORS_PER_NODE",
+            "cursors of a node", "server.gateway.stream.OpenCursors.CURSORS_PER_NODE",
             "depth of a decoded value", "client.internal.codec.Nesting.MAX_DECODED_DEPTH",
             "waiting callbacks of a client", "client.internal.concurrent.Callbacks.MOST_WAITING");
 

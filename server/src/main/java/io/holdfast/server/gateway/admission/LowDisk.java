@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.admission;
+
+/**
+ * Member whose free space is below its {@code disk.low}.
+ *
+ * @param isVeryLow whether it is also below twice its {@code disk.critical}
+ */
+public record LowDisk(String node, boolean isVeryLow) {}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.lease;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.statemachine.rows.SessionRow;
+
+/**
+ * Lease of one session on the leader. A client counts its lease from the sending of the last keep-alive that was
+ * answered. The leader counts from the arrival of the last keep-alive that it received, so its lease never ends first.
+ *
+ * <p>Safe for any thread. All times are by {@link System#nanoTime}.
+ */
+final class SessionLease {
+    /**
+     * Tolerance for a client whose clock is faster than that of the leader, in addition to the order of the events
+     * above.
+     */
+    private static final long DRIFT_NANOS = 100_000_000;
+
+    private static final long PROPOSE_AGAIN_NANOS = 1_000_000_000;
+
+    private final ByteString secret;
+    private final long user;
+    private final long ttlNanos;
+    private long renewedAt;
+    /** True if a message arrived over the latest connection, so that the client has received Welcome. */
+    private boolean confirmed;
+    /** True from the end of a confirmed connection until the session has another one. */
+    private boolean inGrace;
+    /** Number of connections that have proved the session's secret, and wait for the log to resume the session. */
+    private int claims;
+
+    private long disconnectedAt;
+    private boolean expired;
+    private long proposedAt;
+
+    SessionLease(SessionRow row, long now) {
+        this.secret = row.getSecret();
+        this.user = row.getUser();
+        this.ttlNanos = row.getTtl();
+        this.renewedAt = now;
+        this.disconnectedAt = now;
+    }
+
+    long user() {
+        return user;
+    }
+
+    boolean hasSecret(ByteString shown) {
+        return Secrets.areEqual(secret, shown);
+    }
+
+    synchronized void attach(long now) {
+        renewedAt = now;
+        inGrace = false;
+        confirmed = false;
+    }
+
+    synchronized void confirm() {
+        confirmed = true;
+    }
+
+    synchronized boolean claim(long now) {
+        if (!expired) {
+            claims++;
+            renewedAt = now;
+        }
+        return !expired;
+    }
+
+    synchronized void releaseClaim(long now) {
+        claims--;
+        disconnectedAt = now;
+    }
+
+    synchronized void detach(long now) {
+        inGrace = confirmed;
+        disconnectedAt = now;
+    }
+
+    synchronized boolean renew(long now) {
+        if (!expired) {
+            renewedAt = now;
+            confirmed = true;
+        }
+        return !expired;
+    }
+
+    synchronized boolean mayAnswer() {
+        return !inGrace && !expired;
+    }
+
+    synchronized void restart(long now) {
+        renewedAt = now;
+        disconnectedAt = now;
+    }
+
+    /** Returns whether the end of the session must be proposed now, and notes that it is. */
+    synchronized boolean markExpired(long graceNanos, long now) {
+        boolean isDue = expired
+                ? now - proposedAt > PROPOSE_AGAIN_NANOS
+                : now - renewedAt > ttlNanos + DRIFT_NANOS
+                        || (inGrace && claims == 0 && now - disconnectedAt > graceNanos);
+        if (isDue) {
+            expired = true;
+            proposedAt = now;
+        }
+        return isDue;
+    }
+}

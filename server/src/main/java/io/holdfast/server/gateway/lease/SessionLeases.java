@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.lease;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.protocol.SessionId;
+import io.holdfast.statemachine.rows.SessionRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Leases of the sessions on the leader. They are not replicated; a new leader gives each session its full time to live.
+ *
+ * <p>Safe for any thread. All times are by {@link System#nanoTime}.
+ */
+public final class SessionLeases {
+    private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
+    private final long graceNanos;
+
+    public SessionLeases(long graceNanos) {
+        this.graceNanos = graceNanos;
+    }
+
+    private Optional<SessionLease> of(SessionId session) {
+        return Optional.ofNullable(leases.get(session));
+    }
+
+    /** Adds a session that has no connection to this leader yet. Its client has the full time to live to connect. */
+    public void restore(SessionId session, SessionRow row, long now) {
+        leases.put(session, new SessionLease(row, now));
+    }
+
+    /** Notes that a new or resumed session has a connection. */
+    public void attach(SessionId session, SessionRow row, long now) {
+        leases.computeIfAbsent(session, id -> new SessionLease(row, now)).attach(now);
+    }
+
+    /** Returns the id of the session's user; 0 if it has none, or if there is no such session. */
+    public long userOf(SessionId session) {
+        return of(session).map(SessionLease::user).orElse(0L);
+    }
+
+    /**
+     * Returns whether this is the secret of the session. Returns false if there is no such session. The time does not
+     * depend on the content of the secret.
+     */
+    public boolean hasSecret(SessionId session, ByteString secret) {
+        SessionLease lease = leases.get(session);
+        return lease != null && lease.hasSecret(secret);
+    }
+
+    /** Notes that the client has sent a message over its connection. */
+    public void confirm(SessionId session) {
+        of(session).ifPresent(SessionLease::confirm);
+    }
+
+    /**
+     * Claims the session for a connection that proves the secret. The lease is extended at once, although resuming
+     * waits for the log: a slow disk must not end the sessions of clients that are connected.
+     *
+     * @return false if the secret is wrong, or if the end of the session was proposed
+     */
+    public boolean claim(SessionId session, ByteString secret, long now) {
+        SessionLease lease = leases.get(session);
+        return lease != null && lease.hasSecret(secret) && lease.claim(now);
+    }
+
+    /** Notes that a connection with a claim has ended. */
+    public void releaseClaim(SessionId session, long now) {
+        of(session).ifPresent(lease -> lease.releaseClaim(now));
+    }
+
+    /**
+     * Notes that the connection of the session has ended. The grace period begins, but only if a message has arrived
+     * over the connection. Otherwise, the client did not wait for the answer of the leader, and will try again; it has
+     * its full time to live for that.
+     */
+    public void detach(SessionId session, long now) {
+        of(session).ifPresent(lease -> lease.detach(now));
+    }
+
+    /**
+     * Extends the lease after a keep-alive. Returns false if the end of the session was proposed; the keep-alive must
+     * not be answered then.
+     */
+    public boolean renew(SessionId session, long now) {
+        SessionLease lease = leases.get(session);
+        return lease != null && lease.renew(now);
+    }
+
+    /**
+     * Returns whether a keep-alive may be answered: no grace period runs, and the end of the session was not proposed.
+     * The client counts its grace period from an answered keep-alive, and the leader from the end of the connection,
+     * which must be later.
+     */
+    public boolean mayAnswer(SessionId session) {
+        SessionLease lease = leases.get(session);
+        return lease != null && lease.mayAnswer();
+    }
+
+    public void remove(SessionId session) {
+        leases.remove(session);
+    }
+
+    /** Gives each session its full time to live again, because the leader itself was paused. */
+    public void renewAll(long now) {
+        leases.values().forEach(lease -> lease.restart(now));
+    }
+
+    /**
+     * Returns the sessions that have expired, and marks them: their end must be proposed now. A session is returned
+     * again if its end is not committed in time.
+     */
+    public List<SessionId> markExpired(long now) {
+        List<SessionId> expired = new ArrayList<>();
+        leases.forEach((session, lease) -> {
+            if (lease.markExpired(graceNanos, now)) {
+                expired.add(session);
+            }
+        });
+        expired.sort(null);
+        return expired;
+    }
+}

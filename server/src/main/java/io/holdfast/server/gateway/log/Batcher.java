@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.log;
+
+import io.holdfast.protocol.SessionId;
+import io.holdfast.server.raft.LogBatch;
+import io.holdfast.server.raft.ReplicatedLog;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins requests into batches, and appends each batch to the log as one entry.
+ *
+ * <p>Requests that arrive while earlier batches are in flight form the next batch. So an idle batcher appends at once,
+ * and a busy one appends few large entries. The {@link FairQueue} chooses the requests of a batch. One thread appends,
+ * so the log has the requests of a session in the order in which they were added.
+ *
+ * <p>A batch that only reads needs no entry ({@code docs/design/reads.md}). It is alone in flight, so its queries keep
+ * their order with commands.
+ */
+public final class Batcher implements AutoCloseable {
+    /**
+     * Maximum of entries in flight while the next batch is not full: one is applied while the other is replicated. An
+     * entry costs the cluster far more than a command in it, so more and smaller entries lower the throughput.
+     */
+    private static final int MAX_IN_FLIGHT_UNTIL_FULL = 2;
+
+    private final Leadership leadership;
+    private final BatchMetrics metrics;
+    private final int maxInFlight;
+    private final int maxBytes;
+    private final String name;
+
+    private final WorkEstimates estimates;
+    private final FairQueue<GatewayRequest> queue;
+    /** Callbacks for the next entry. They do not depend on the state, so they overtake requests that wait. */
+    private final Set<GatewayRequest.CommitCallback> callbacks = new LinkedHashSet<>();
+
+    private boolean due;
+    /** True while items of earlier entries are left to apply. Later entries carry no items until then. */
+    private boolean held;
+
+    /** True if the last batch was full and left requests in the queue. */
+    private boolean overflowed;
+
+    /** True if the next batch must be an entry, even without items. */
+    private boolean entryDue;
+
+    /** Number of requests in the queue that need an entry. */
+    private int queuedForEntry;
+
+    /** True while a batch without an entry is in flight. */
+    private boolean confirming;
+
+    private int inFlight;
+    private boolean closed;
+
+    /** Contents of one entry. It receives the results of the entry, as the listener of its {@link LogBatch}. */
+    public interface Batch {
+        void add(GatewayRequest request);
+
+        /** Returns the batch for the log, with the cluster version, the current log time and the current budget of work. */
+        LogBatch toBatch(int version);
+    }
+
+    /** Batch for the log of the current term, and the shares of windows to release after the batch is applied. */
+    private record Filled(ReplicatedLog log, LogBatch batch, List<WindowShare> shares, boolean isEntry) {}
+
+    public Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, MeterRegistry registry) {
+        this.leadership = leadership;
+        this.metrics = new BatchMetrics(registry, leadership.pace());
+        this.maxInFlight = maxInFlight;
+        this.maxBytes = maxBytes;
+        this.name = name;
+        this.estimates = leadership.pace().estimates();
+        this.queue = new FairQueue<>(request -> BatchRoom.cost(estimates, request), GatewayRequest::bytes);
+    }
+
+    /** Starts the thread that appends. The function returns an empty batch for each entry. */
+    public void start(Function<LeaderTerm, Batch> batches) {
+        Thread thread = new Thread(() -> run(batches), name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Adds a request. It is appended when its lane has its turn. */
+    public synchronized void add(GatewayRequest request) {
+        enqueue(request);
+        if (!held) {
+            wake();
+        }
+    }
+
+    /** Adds a callback. It waits for the next batch, or for {@link #flush()}. */
+    synchronized void addLazily(GatewayRequest.CommitCallback callback) {
+        callbacks.add(callback);
+    }
+
+    /** Removes a callback, unless a batch has it already. */
+    synchronized void remove(GatewayRequest.CommitCallback callback) {
+        callbacks.remove(callback);
+    }
+
+    /** Adds a request that causes no entry. It keeps its place in its lane, and waits for the next entry. */
+    public synchronized void addLazily(GatewayRequest.Append request) {
+        enqueue(request);
+    }
+
+    private void enqueue(GatewayRequest request) {
+        queue.add(request.lane(), request);
+        queuedForEntry += request.needsEntry() ? 1 : 0;
+    }
+
+    /** Sends the requests and callbacks that wait for the next batch. */
+    public synchronized void flush() {
+        wake();
+    }
+
+    /** Appends an entry, even an empty one. */
+    public synchronized void pulse() {
+        entryDue = true;
+        wake();
+    }
+
+    /**
+     * Notes that an entry was applied, and appends the next one if there is something to do.
+     *
+     * @param isBehind whether items are left that exceeded the entry's budget; later entries carry no items until these
+     *     are applied
+     * @param isUnfinished whether later entries must continue any work
+     */
+    public synchronized void entryApplied(boolean isBehind, boolean isUnfinished) {
+        boolean isReleased = held && !isBehind;
+        held = isBehind;
+        entryDue |= isUnfinished;
+        if (isUnfinished || (isReleased && !queue.isEmpty())) {
+            wake();
+        }
+    }
+
+    /** Returns whether requests or callbacks wait for the next entry. */
+    public synchronized boolean isWaiting() {
+        return !queue.isEmpty() || !callbacks.isEmpty();
+    }
+
+    /** Returns whether no entry is in flight or about to be appended. Requests that cause no entry may still wait. */
+    public synchronized boolean isIdle() {
+        return inFlight == 0 && !due;
+    }
+
+    public synchronized long queuedBytes() {
+        return queue.bytes();
+    }
+
+    /** Returns the bytes of the session's requests that are in no entry yet. */
+    public synchronized long queuedBytes(SessionId session) {
+        return queue.bytes(session);
+    }
+
+    /** Returns whether the session has requests that are in no entry yet. */
+    synchronized boolean hasRequests(SessionId session) {
+        return queue.contains(session);
+    }
+
+    /** Returns whether the session has less than its share of the requests that wait. */
+    public synchronized boolean hasRoom(SessionId session) {
+        return queue.hasRoom(session);
+    }
+
+    /** Drops all requests and callbacks that are in no entry yet. */
+    public synchronized void clear() {
+        queue.clear();
+        callbacks.clear();
+        queuedForEntry = 0;
+        entryDue = false;
+        due = false;
+        overflowed = false;
+        held = false;
+    }
+
+    private void wake() {
+        due = true;
+        if (mayAppend()) {
+            notifyAll();
+        }
+    }
+
+    private boolean needsEntry() {
+        return entryDue || held || queuedForEntry > 0;
+    }
+
+    private boolean mayAppend() {
+        if (confirming || !needsEntry()) {
+            return inFlight == 0;
+        }
+        boolean isFull = overflowed || queue.bytes() >= maxBytes || queue.size() >= BatchRoom.MAX_REQUESTS;
+        return inFlight < maxInFlight && (isFull || inFlight < MAX_IN_FLIGHT_UNTIL_FULL);
+    }
+
+    private void run(Function<LeaderTerm, Batch> batches) {
+        try {
+            for (Filled next = next(batches); next != null; next = next(batches)) {
+                append(next);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void append(Filled next) {
+        long began = System.nanoTime();
+        if (next.isEntry()) {
+            metrics.appending(next.batch());
+        }
+        CompletableFuture<Void> unused =
+                submit(next).whenComplete((nothing, failure) -> completed(next, began, failure));
+    }
+
+    /**
+     * Converts an exception into a failed future: it must not end the thread, or this leader would append nothing more.
+     */
+    private static CompletableFuture<Void> submit(Filled next) {
+        try {
+            return next.isEntry() ? next.log().append(next.batch()) : next.log().confirm(next.batch());
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void completed(Filled entry, long began, @Nullable Throwable failure) {
+        if (failure != null) {
+            leadership.endStreams(); // later requests may follow a lost one, and must not be appended
+        } else if (entry.isEntry()) {
+            metrics.applied(System.nanoTime() - began);
+        }
+        synchronized (this) {
+            inFlight--;
+            confirming = false;
+            if (due && mayAppend()) {
+                notifyAll();
+            }
+        }
+        entry.shares().forEach(WindowShare::release);
+    }
+
+    private synchronized @Nullable Filled next(Function<LeaderTerm, Batch> batches) throws InterruptedException {
+        LeaderTerm term = awaitTurn();
+        if (term == null) {
+            return null;
+        }
+        boolean needsEntry = needsEntry();
+        Batch next = batches.apply(term);
+        List<WindowShare> shares = fill(next);
+        LogBatch batch = next.toBatch(leadership.version());
+        // Queries must find the effects of timers that are due, for example of an expiry.
+        confirming =
+                !needsEntry && term.kernel().earliestTimer() > batch.entry().getTimeNanos();
+        entryDue = false;
+        overflowed = !queue.isEmpty() && !held;
+        due = overflowed;
+        inFlight++;
+        return new Filled(term.log(), batch, shares, !confirming);
+    }
+
+    /** Moves the callbacks and the next requests to a batch, and returns the shares of these requests. */
+    private List<WindowShare> fill(Batch next) {
+        for (var each = callbacks.iterator(); each.hasNext(); each.remove()) { // clear() would visit the whole table
+            next.add(each.next());
+        }
+        if (held) {
+            return List.of();
+        }
+        long units = estimates.room(leadership.pace().units());
+        BatchRoom room = new BatchRoom(estimates, units, maxBytes);
+        queue.fill(units, room::add);
+        List<WindowShare> shares = new ArrayList<>();
+        for (GatewayRequest request : room.requests()) {
+            queuedForEntry -= request.needsEntry() ? 1 : 0;
+            next.add(request);
+            WindowShare share = request.share();
+            if (share != null) {
+                shares.add(share);
+            }
+        }
+        return shares;
+    }
+
+    /**
+     * Waits until there is something to append and room for it. Returns the current term; null if this batcher is
+     * closed.
+     */
+    private @Nullable LeaderTerm awaitTurn() throws InterruptedException {
+        while (!closed) {
+            if (due && mayAppend()) {
+                LeaderTerm term = leadership.current();
+                if (term != null) {
+                    return term;
+                }
+                clear();
+            }
+            wait();
+        }
+        return null;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+}

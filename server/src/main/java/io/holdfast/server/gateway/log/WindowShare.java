@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.log;
+
+/**
+ * Share of the window of its stream that one request uses until it is applied.
+ *
+ * @param cost bytes of the request, and the estimated bytes of its result
+ */
+public record WindowShare(Window window, long cost) {
+    /** Window that limits the requests of one stream. */
+    public interface Window {
+        /** Takes a share, even if the window is full. */
+        WindowShare take(long cost);
+
+        void release(long cost);
+    }
+
+    /** Releases the share, because the request was applied. From then on, the actual size of its result counts. */
+    public void release() {
+        window.release(cost);
+    }
+
+    /** Returns another share of the same cost, which must be released too. */
+    public WindowShare copy() {
+        return window.take(cost);
+    }
+}

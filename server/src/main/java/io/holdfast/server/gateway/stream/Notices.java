@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.stream;
+
+import io.holdfast.protocol.v1.Notice;
+import io.holdfast.server.gateway.log.Confirmations;
+import io.holdfast.server.gateway.log.LeaderTerm;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends notices to the clients that accept them: the members, the time to confirm a keep-alive, and the proof that
+ * their stream works. {@code session.proto} has the rules. Safe for any thread.
+ */
+final class Notices {
+    /** Time after which a waiting Hello needs the next notice. That takes a round, and the client waits 500 ms. */
+    static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Bytes between two keep-alives from which a connection receives requests. Pings of HTTP/2 are fewer. */
+    private static final long PROGRESS_BYTES = 256;
+
+    private final ClusterDirectory directory;
+    private final Confirmations confirmations;
+    private final FlowControl flow;
+    private final Map<SessionStream, Listener> listeners = new ConcurrentHashMap<>();
+    private final Set<Listener> waiting = ConcurrentHashMap.newKeySet();
+    private volatile Notice current = Notice.getDefaultInstance();
+
+    /** Stream that accepts notices. The object guards the fields that are not volatile. */
+    private static final class Listener {
+        final SessionStream stream;
+        Notice sent = Notice.getDefaultInstance();
+        volatile long sentAt;
+        volatile boolean awaitsRound;
+        long receivedBytes;
+
+        Listener(SessionStream stream, long now) {
+            this.stream = stream;
+            this.sentAt = now;
+        }
+    }
+
+    Notices(ClusterDirectory directory, Confirmations confirmations, FlowControl flow) {
+        this.flow = flow;
+        this.directory = directory;
+        this.confirmations = confirmations;
+    }
+
+    /** Adds a stream whose Hello accepts notices, and waits for the log. */
+    void add(SessionStream stream, long now) {
+        Listener listener = new Listener(stream, now);
+        listeners.put(stream, listener);
+        waiting.add(listener);
+        if (stream.isClosed()) {
+            remove(stream);
+        }
+    }
+
+    boolean contains(SessionStream stream) {
+        return listeners.containsKey(stream);
+    }
+
+    /** Removes a stream that has ended. */
+    void remove(SessionStream stream) {
+        Listener listener = listeners.remove(stream);
+        if (listener != null) {
+            waiting.remove(listener);
+        }
+    }
+
+    /** Reads the current facts, and sends them to the clients that wait for Welcome. */
+    void tick(LeaderTerm term, long now) {
+        current = Notice.newBuilder()
+                .addAllMembers(directory.members())
+                .setConfirmMillis(confirmations.recentMillis())
+                .build();
+        waiting.removeIf(listener -> listener.stream.session() != null);
+        for (Listener listener : waiting) {
+            if (listener.awaitsRound) {
+                listener.sentAt = now;
+            } else if (now - listener.sentAt >= WAITING_NANOS) {
+                listener.awaitsRound = true;
+                // A leader that was replaced without noticing it must not keep the client from its successor.
+                Runnable unused = confirmations.add(term, () -> stillWaits(listener));
+            }
+        }
+    }
+
+    private void stillWaits(Listener listener) {
+        if (listener.stream.session() == null && listener.stream.unsentBytes() == 0) {
+            listener.stream.notice(current);
+        }
+        listener.awaitsRound = false;
+    }
+
+    /**
+     * Sends a notice after a keep-alive of the stream's session, if one is due.
+     *
+     * @param isOnStream whether the keep-alive has arrived over this stream, so that its answer is the proof
+     */
+    void keepAlive(SessionStream stream, boolean isOnStream) {
+        Listener listener = listeners.get(stream);
+        if (listener == null) {
+            return;
+        }
+        synchronized (listener) { // so that older facts cannot overtake newer ones
+            Notice facts = current;
+            long received = stream.identity.receivedBytes();
+            boolean isBusy = received - listener.receivedBytes >= PROGRESS_BYTES || flow.isPaused(stream);
+            boolean hasChanged = !facts.equals(listener.sent);
+            listener.receivedBytes = received;
+            listener.sent = facts;
+            if (hasChanged || (isBusy && !isOnStream && stream.unsentBytes() == 0)) {
+                stream.notice(facts);
+            }
+        }
+    }
+}

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.stream;
+
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.server.gateway.log.Batcher;
+import io.holdfast.server.gateway.log.EntryPace;
+import io.holdfast.server.gateway.log.GatewayRequest;
+import io.holdfast.server.gateway.log.LeaderTerm;
+import io.holdfast.server.raft.LogBatch;
+import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.core.QueryRefusals;
+import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.store.StoreException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Contents of one log entry: items to append, and queries to answer at each position between them.
+ *
+ * <p>One thread fills a batch. Afterwards, the thread that applies or confirms it calls the methods of {@link
+ * LogBatch.Listener}.
+ */
+final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestBatch.class);
+
+    /**
+     * Work for the queries of one stream after which the stream ends, if they cannot be deferred. A window with correct
+     * estimates admits less.
+     */
+    private static final long STREAM_UNITS = 2 * EntryPace.QUERY_UNITS;
+
+    private final LeaderTerm term;
+    private final ResultDelivery delivery;
+    private final LogEntry.Builder entry = LogEntry.newBuilder();
+    private final List<GatewayRequest.CommitCallback> callbacks = new ArrayList<>();
+    private final List<CompletableFuture<ApplyResult.CollectionResult>> collections = new ArrayList<>();
+    private final List<StreamRequest.CursorRequest> cursors = new ArrayList<>();
+    private final List<PositionedRequest> reads = new ArrayList<>();
+    private final List<StreamRequest.QueryRequest> deferred = new ArrayList<>();
+    /** Work of each stream's queries that should have been deferred. */
+    private final Map<SessionStream, Long> excessWork = new HashMap<>();
+
+    private boolean hasDeferred;
+    private long queryWork;
+    private long slowQueryWork;
+    private int answered;
+
+    /** Request that reads the state before the item at that position is applied. */
+    private record PositionedRequest(int position, GatewayRequest request) {}
+
+    RequestBatch(LeaderTerm term, ResultDelivery delivery) {
+        this.term = term;
+        this.delivery = delivery;
+    }
+
+    @Override
+    public void add(GatewayRequest request) {
+        if (request instanceof GatewayRequest.Append append) {
+            entry.addItems(append.item());
+        } else if (request instanceof GatewayRequest.SessionOpening opening) {
+            if (opening.begin().getAsBoolean()) {
+                entry.addItems(opening.item());
+            }
+        } else if (request instanceof GatewayRequest.GarbageCollection collection) {
+            entry.addItems(collection.item());
+            collections.add(collection.result());
+        } else if (request instanceof StreamRequest.CursorRequest cursor) {
+            cursors.add(cursor);
+        } else if (request instanceof GatewayRequest.CommitCallback callback) {
+            callbacks.add(callback);
+        } else {
+            reads.add(new PositionedRequest(entry.getItemsCount(), request));
+        }
+    }
+
+    @Override
+    public LogBatch toBatch(int version) {
+        if (version > ClusterVersions.FIRST) { // nodes of the first version do not know the field
+            entry.setVersion(version);
+        }
+        entry.setTimeNanos(term.clock().now()).setWork(term.pace().units());
+        return new LogBatch(entry.build(), this);
+    }
+
+    @Override
+    public void onCommitted() {
+        for (GatewayRequest.CommitCallback callback : callbacks) {
+            runContained(callback, () -> callback.action().run());
+        }
+        term.pace().begin();
+    }
+
+    /** Runs an action for a request. Its failure must not prevent the entry from being applied. */
+    private void runContained(GatewayRequest request, Runnable action) {
+        try {
+            action.run();
+        } catch (StoreException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.error("request failed request={}", request, e);
+            refuse(request);
+        }
+    }
+
+    @Override
+    public void onPosition(int position, ReadContext context) {
+        if (isNext(position)) {
+            term.pace().pause();
+            while (isNext(position)) {
+                GatewayRequest request = reads.get(answered++).request();
+                runContained(request, () -> answer(request, context));
+            }
+            if (!deferred.isEmpty()) {
+                delivery.answerLater(term.kernel().openCursorAt(context), List.copyOf(deferred), !hasDeferred);
+                hasDeferred = true;
+                deferred.clear();
+            }
+            term.pace().resume();
+        }
+    }
+
+    @Override
+    public void onItem(LogItem item, long work) {
+        term.pace().estimates().learn(item, work);
+    }
+
+    private boolean isNext(int position) {
+        return answered < reads.size() && reads.get(answered).position() == position;
+    }
+
+    private void answer(GatewayRequest request, ReadContext context) {
+        if (request instanceof GatewayRequest.StateRead read) {
+            read.reader().accept(context);
+        } else if (request instanceof StreamRequest.QueryRequest query
+                && !query.stream().isClosed()) { // else the answer, which may be large, has no receiver
+            answerOrDefer(query, context);
+        }
+    }
+
+    private void answerOrDefer(StreamRequest.QueryRequest query, ReadContext context) {
+        // One page must not defer hundreds of small queries, because each position needs a copy of the entry's changes.
+        if (queryWork - (query.isSlow() ? 0 : slowQueryWork) < EntryPace.QUERY_UNITS) {
+            answerNow(query, context);
+        } else if (!deferred.isEmpty() || delivery.canAnswerLater()) {
+            deferred.add(query);
+        } else if (excessWork.getOrDefault(query.stream(), 0L) < STREAM_UNITS) {
+            excessWork.merge(query.stream(), answerNow(query, context), Long::sum);
+        } else {
+            query.stream().refuse("Too many large reads wait on this node. Request less at once.", true);
+        }
+    }
+
+    /** Answers a query on this thread, and returns its units of work. */
+    private long answerNow(StreamRequest.QueryRequest query, ReadContext context) {
+        long before = term.kernel().work();
+        Answer answer = term.kernel()
+                .answer(context, query.query(), query.stream().identity.caller());
+        delivery.answered(query.stream(), query.query().getId(), answer);
+        long work = term.kernel().work() - before;
+        queryWork += work;
+        slowQueryWork += query.isSlow() ? work : 0;
+        return work;
+    }
+
+    private void refuse(GatewayRequest request) {
+        if (request instanceof StreamRequest.QueryRequest query) {
+            delivery.answered(
+                    query.stream(),
+                    query.query().getId(),
+                    QueryRefusals.refused(
+                                    RefusalCode.INTERNAL,
+                                    "The server failed to answer this query. The log of the leader has the cause.")
+                            .build());
+        }
+    }
+
+    @Override
+    public void confirmed() {
+        delivery.confirmed();
+    }
+
+    @Override
+    public void applied(ApplyResult applied) {
+        term.pace().end(applied.work());
+        term.pace().estimates().learnWorkBeforeItems(applied.workBeforeItems());
+        try {
+            delivery.collecting(collections);
+            // else the state at the position of the cursors is not reached yet
+            boolean isCurrent = applied.backlog() == 0;
+            cursors.forEach(cursor -> delivery.openCursor(term, cursor, isCurrent));
+            delivery.applied(term, applied);
+        } catch (StoreException e) {
+            throw e;
+        } catch (RuntimeException e) { // the entry is applied; clients without a result send their requests again
+            LOG.error("results not delivered index={}", applied.index(), e);
+            delivery.failed();
+        }
+    }
+}

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.stream;
+
+import com.google.common.collect.Lists;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Acknowledge;
+import io.holdfast.protocol.v1.Request;
+import io.holdfast.server.gateway.admission.ResultSizes;
+import io.holdfast.server.gateway.log.FairQueue;
+import io.holdfast.server.gateway.log.WindowShare;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Queue of the requests that one stream has received. It passes them on in order, while the sum of these three is below
+ * a window: the requests in progress, their estimated results, and the results that the client has not read. So a
+ * client cannot fill the {@link Batcher} alone, and cannot request more than it reads.
+ *
+ * <p>Requests also wait here while their session has its share of the {@link FairQueue}. Checking a request takes far
+ * longer than receiving it, so a burst would otherwise occupy an event loop that other clients need.
+ *
+ * <p>A request leaves the window when its entry is applied. A command that waits for a lock, for example, does not use
+ * the window; its result counts once it exists.
+ *
+ * <p>Safe for any thread. No thread waits for another: if a thread is in {@link #pump}, others leave their work to it.
+ */
+final class RequestWindow implements WindowShare.Window {
+    /** Size of the window in bytes: four log entries, so that one client alone can keep the log busy. */
+    static final long WINDOW_BYTES = 4L << 20;
+
+    /** Maximum number of acknowledgements in a request that {@link #close} forwards. */
+    private static final int ACKNOWLEDGED_AT_ONCE = 1_000;
+
+    /** Receiver of the requests. */
+    interface Target {
+        /**
+         * Takes the next request.
+         *
+         * @param share must be released when the request was applied
+         */
+        void forward(Request request, int bytes, WindowShare share);
+
+        /** Closes the session, after the requests that were forwarded. */
+        void closeSession(WindowShare share);
+
+        /** Returns whether the session has less than its share of the requests that wait for a batch. */
+        boolean hasRoom();
+
+        /** Returns the bytes of results that the client has not read. */
+        long unsentBytes();
+
+        /** Reports that a request could not be forwarded. */
+        void failed(RuntimeException failure);
+    }
+
+    private record Waiting(Request request, int bytes, boolean closesSession) {}
+
+    private final Target target;
+    private final ResultSizes sizes;
+    /** Bytes of waiting requests of all streams of the node, including this one. */
+    private final AtomicLong allWaitingBytes;
+
+    private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicLong inProgressBytes = new AtomicLong();
+    private final AtomicInteger inProgress = new AtomicInteger();
+    /** Number of calls of {@link #pump} that are not served yet. The thread that raises it from 0 serves all. */
+    private final AtomicInteger calls = new AtomicInteger();
+
+    private volatile boolean closed;
+
+    RequestWindow(Target target, ResultSizes sizes, AtomicLong allWaitingBytes) {
+        this.target = target;
+        this.sizes = sizes;
+        this.allWaitingBytes = allWaitingBytes;
+    }
+
+    /** Adds a request, which {@link #pump} forwards. */
+    void add(Request request) {
+        int bytes = request.getSerializedSize();
+        waitingBytes.addAndGet(bytes);
+        allWaitingBytes.addAndGet(bytes);
+        waiting.add(new Waiting(request, bytes, false));
+    }
+
+    /** Closes the session after the requests that wait. */
+    void closeSession() {
+        waiting.add(new Waiting(Request.getDefaultInstance(), 0, true));
+        pump();
+    }
+
+    /** Returns the bytes of the requests that wait. */
+    long waitingBytes() {
+        return waitingBytes.get();
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** Forwards the requests that the window has room for. */
+    void pump() {
+        if (calls.getAndIncrement() != 0) {
+            return;
+        }
+        int served = 1;
+        do {
+            try {
+                forwardAll();
+            } catch (RuntimeException e) {
+                target.failed(e);
+            }
+            served = calls.addAndGet(-served);
+        } while (served != 0);
+    }
+
+    private void forwardAll() {
+        for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
+            if (closed) {
+                dropAll();
+                return;
+            }
+            long cost = (long) next.bytes() + sizes.estimate(next.request());
+            if (!mayStart(cost)) {
+                return;
+            }
+            remove(next);
+            if (next.closesSession()) {
+                target.closeSession(take(cost));
+            } else {
+                sizes.forwarded(next.request());
+                target.forward(next.request(), next.bytes(), take(cost));
+            }
+        }
+    }
+
+    private void remove(Waiting first) {
+        waiting.remove();
+        waitingBytes.addAndGet(-first.bytes());
+        allWaitingBytes.addAndGet(-first.bytes());
+    }
+
+    /** Forwards only the acknowledgements: the end of the session must not take back items that the client has. */
+    private void dropAll() {
+        List<Long> received = new ArrayList<>();
+        for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
+            remove(next);
+            Request request = next.request();
+            if (received.size() < Limits.OUTCOMES_PER_SESSION) {
+                received.addAll(request.getCommand().getAcknowledgedList());
+                received.addAll(request.getAcknowledge().getSequencesList());
+            }
+        }
+        for (List<Long> part : Lists.partition(received, ACKNOWLEDGED_AT_ONCE)) {
+            Request request = Request.newBuilder()
+                    .setAcknowledge(Acknowledge.newBuilder().addAllSequences(part))
+                    .build();
+            target.forward(request, request.getSerializedSize(), take(request.getSerializedSize()));
+        }
+    }
+
+    @Override
+    public WindowShare take(long cost) {
+        inProgressBytes.addAndGet(cost);
+        inProgress.incrementAndGet();
+        return new WindowShare(this, cost);
+    }
+
+    /**
+     * Returns whether the window has room. If no other request is in progress, a request of any cost may start once the
+     * unread results are below the window. A request waits for the share of its session only while others are in
+     * progress, because their release calls {@link #pump}.
+     */
+    private boolean mayStart(long cost) {
+        long unsent = target.unsentBytes();
+        int started = inProgress.get();
+        return unsent < WINDOW_BYTES
+                && (started == 0 || inProgressBytes.get() + unsent + cost <= WINDOW_BYTES)
+                && (started < FairQueue.SHORT_LANE || target.hasRoom());
+    }
+
+    @Override
+    public void release(long cost) {
+        inProgressBytes.addAndGet(-cost);
+        inProgress.decrementAndGet();
+        if (!waiting.isEmpty()) {
+            pump();
+        }
+    }
+
+    /** Drops the requests that wait, and all that are added later, except for their acknowledgements. */
+    void close() {
+        closed = true;
+        pump();
+    }
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.gateway.stream;
+
+import static io.holdfast.server.fixture.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.KeepAlive;
+import io.holdfast.protocol.v1.Member;
+import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.raft.LogBatch;
+import io.holdfast.server.raft.ReplicatedLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class NoticesTest {
+    private final List<Member> members = new CopyOnWriteArrayList<>(List.of(member("n1")));
+    private final LeadingGateway leader =
+            new LeadingGateway(Configs.of("notices", Path.of("unused"), 1), new Directory());
+    private final FakeClient client = new FakeClient();
+    private long now = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+
+    private final class Directory extends EmptyDirectory {
+
+        @Override
+        public List<Member> members() {
+            return List.copyOf(members);
+        }
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    private static Member member(String node) {
+        return Member.newBuilder().setNode(node).setAddress(node + ":1").build();
+    }
+
+    private SessionStream hello(boolean accepts) {
+        return leader.hello(client, Hello.newBuilder().setAcceptsNotices(accepts));
+    }
+
+    private void awaitWelcome() {
+        eventually(
+                "it is welcomed",
+                Duration.ofSeconds(30),
+                () -> client.frames.stream().anyMatch(ServerFrame::hasWelcome));
+    }
+
+    private void tick(long nanos) {
+        now += nanos;
+        leader.gateway.log().confirmations().tick(leader.gateway.leaderTerm());
+        leader.gateway.streams().sendNotices(leader.gateway.leaderTerm(), now);
+    }
+
+    private void tickAndKeepAlive(SessionStream stream) {
+        tick(Notices.WAITING_NANOS);
+        leader.callOf(stream)
+                .onNext(ClientFrame.newBuilder()
+                        .setKeepAlive(KeepAlive.newBuilder().setNonce(1))
+                        .build());
+    }
+
+    private List<List<Member>> notices() {
+        return client.frames.stream()
+                .filter(ServerFrame::hasNotice)
+                .map(frame -> frame.getNotice().getMembersList())
+                .toList();
+    }
+
+    @Test
+    void helloThatWaitsForTheLog_getsNotices_onlyWhileAMajorityConfirmsTheLeader() {
+        List<CompletableFuture<Void>> rounds = new CopyOnWriteArrayList<>();
+        leader.gateway.leadership().leadershipGained(2, leader.kernel, new ReplicatedLog() {
+            @Override
+            public CompletableFuture<Void> append(LogBatch batch) {
+                return new CompletableFuture<>();
+            }
+
+            @Override
+            public CompletableFuture<Void> confirmTerm() {
+                rounds.add(new CompletableFuture<>());
+                return rounds.get(rounds.size() - 1);
+            }
+        });
+        hello(true);
+        for (int i = 0; i < 2; i++) {
+            int confirmed = i;
+            eventually("a round begins", Duration.ofSeconds(30), () -> {
+                tick(Notices.WAITING_NANOS);
+                return rounds.size() > confirmed;
+            });
+            assertThat(notices()).hasSize(confirmed);
+            rounds.get(confirmed).complete(null);
+            assertThat(notices()).hasSize(confirmed + 1);
+        }
+    }
+
+    @Test
+    void eachChangeOfMembers_isSentOnce() {
+        SessionStream stream = hello(true);
+        awaitWelcome();
+        tickAndKeepAlive(stream);
+        tickAndKeepAlive(stream);
+        members.add(member("n2"));
+        tickAndKeepAlive(stream);
+
+        assertThat(notices()).containsExactly(List.of(member("n1")), List.of(member("n1"), member("n2")));
+    }
+
+    @Test
+    void clientOfAnEarlierRelease_getsNone() {
+        SessionStream stream = hello(false);
+        awaitWelcome();
+        tickAndKeepAlive(stream);
+
+        assertThat(notices()).isEmpty();
+        assertThat(client.frames.get(0).getWelcome().getSendsNotices()).isFalse();
+    }
+}
