@@ -97,7 +97,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         this.staleReads = new StaleReads(channels, keeper);
         this.executor = new CommandExecutor(keeper, callbacks, staleReads);
         this.codec = standard.boundTo(
-                new ReferenceCache(executor::idOf, id -> ObjectKinds.open(id, executor, dynamicCodec())));
+                new ReferenceCache(executor.client()::idOf, id -> ObjectKinds.open(id, executor, dynamicCodec())));
     }
 
     static HoldfastClient start(
@@ -169,7 +169,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
      * @throws IllegalArgumentException if the object is in another cluster
      */
     public boolean drop(SharedObject object) {
-        return ObjectOpener.drop(executor, executor.idOf(object));
+        return ObjectOpener.drop(executor, executor.client().idOf(object));
     }
 
     /** @deprecated Use {@link #drop(io.holdfast.client.object.SharedObject)}. */

@@ -77,7 +77,7 @@ class CursorTest {
 
     @Test
     void cursor_isAsked_andLetGoOfWhenItIsClosed() throws InterruptedException {
-        try (ReadCursor cursor = commands.openCursor()) {
+        try (ReadCursor cursor = commands.reads().openCursor()) {
             assertThat(cursor.query(names())).isZero();
             assertThat(cluster.openCursors()).isEqualTo(1);
         }
@@ -86,7 +86,7 @@ class CursorTest {
 
     @Test
     void connection_thatBreaks_takesItsCursorsAlong() {
-        ReadCursor cursor = commands.openCursor();
+        ReadCursor cursor = commands.reads().openCursor();
         cluster.breakStreams();
         assertThatThrownBy(() -> cursor.query(names())).isInstanceOf(CursorLostException.class);
         cursor.close();
@@ -95,7 +95,7 @@ class CursorTest {
 
     @Test
     void question_thatIsUnderWayWhenTheConnectionBreaks_isNotAskedAgain() {
-        ReadCursor cursor = commands.openCursor();
+        ReadCursor cursor = commands.reads().openCursor();
         cluster.mute();
         CompletableFuture<Integer> asked = CompletableFuture.supplyAsync(() -> cursor.query(names()));
         cluster.breakStreams();
@@ -108,7 +108,7 @@ class CursorTest {
     @Test
     void read_whoseCursorIsLost_beginsAnew() throws InterruptedException {
         AtomicInteger attempts = new AtomicInteger();
-        int names = commands.inOneInstant(cursor -> {
+        int names = commands.reads().inOneInstant(cursor -> {
             int first = cursor.query(names());
             if (attempts.incrementAndGet() < 3) {
                 cluster.lead(attempts.get() % 2);
@@ -123,7 +123,7 @@ class CursorTest {
 
     @Test
     void read_thatFails_letsGoOfItsCursor() throws InterruptedException {
-        assertThatThrownBy(() -> commands.inOneInstant(cursor -> {
+        assertThatThrownBy(() -> commands.reads().inOneInstant(cursor -> {
                     throw new IllegalStateException("mine");
                 }))
                 .hasMessage("mine");
@@ -148,7 +148,7 @@ class CursorTest {
     @Test
     void shortRead_withoutBlocking_isTheFirstAnswer() {
         AtomicInteger attempts = new AtomicInteger();
-        assertThat(commands.readAsync(reading(true, attempts)).join()).isEqualTo("at once by callbacks");
+        assertThat(commands.reads().readAsync(reading(true, attempts)).join()).isEqualTo("at once by callbacks");
         assertThat(attempts).hasValue(0);
         assertThat(cluster.openCursors()).isZero();
     }
@@ -157,14 +157,14 @@ class CursorTest {
     @Test
     void longRead_withoutBlocking_isReadOnTheCallbackExecutor_andBeginsAnewToo() throws InterruptedException {
         AtomicInteger attempts = new AtomicInteger();
-        assertThat(commands.readAsync(reading(false, attempts)).join()).isEqualTo("0 by callbacks");
+        assertThat(commands.reads().readAsync(reading(false, attempts)).join()).isEqualTo("0 by callbacks");
         assertThat(attempts).hasValue(2);
         cluster.await(() -> cluster.openCursors() == 0);
     }
 
     @Test
     void callsOneAfterTheOther_thatFail_failTheirFuture() {
-        CompletableFuture<Integer> failed = commands.supplyAsync(() -> {
+        CompletableFuture<Integer> failed = commands.callbacks().supplyAsync(() -> {
             throw new IllegalStateException("mine");
         });
         assertThatThrownBy(failed::join)
@@ -176,7 +176,7 @@ class CursorTest {
     void callsOneAfterTheOther_thatNoThreadIsThereFor_areNotMadeByTheCaller() {
         executor.shutdown();
         AtomicInteger made = new AtomicInteger();
-        assertThatThrownBy(commands.runAsync(made::incrementAndGet)::join)
+        assertThatThrownBy(commands.callbacks().runAsync(made::incrementAndGet)::join)
                 .hasCauseInstanceOf(RejectedExecutionException.class);
         assertThat(made).hasValue(0);
     }
@@ -185,12 +185,13 @@ class CursorTest {
     void callsOneAfterTheOther_ofAClosedClient_failAsAllItsCalls() {
         keeper.close();
         executor.shutdown();
-        assertThatThrownBy(commands.runAsync(() -> {})::join).hasCauseInstanceOf(ClientClosedException.class);
+        assertThatThrownBy(commands.callbacks().runAsync(() -> {})::join)
+                .hasCauseInstanceOf(ClientClosedException.class);
     }
 
     @Test
     void session_thatIsLost_isNoReasonToBeginAnew() {
-        assertThatThrownBy(() -> commands.inOneInstant(cursor -> {
+        assertThatThrownBy(() -> commands.reads().inOneInstant(cursor -> {
                     cluster.expireSessions();
                     return cursor.query(names());
                 }))

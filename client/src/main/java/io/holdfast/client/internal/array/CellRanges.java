@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 record CellRanges(ArrayRequests requests, CommandExecutor executor) {
     /** Reads a slice at one point in time, with as many messages as necessary. */
     <A> A read(Slice slice, CellFormat<A> format) {
-        return executor.read(reading(slice, format));
+        return executor.reads().read(reading(slice, format));
     }
 
     <A> CompletableFuture<A> readAsync(Slice slice, CellFormat<A> format) {
-        return executor.readAsync(reading(slice, format));
+        return executor.reads().readAsync(reading(slice, format));
     }
 
     private <A> PagedRead<ArrayPage, A> reading(Slice slice, CellFormat<A> format) {

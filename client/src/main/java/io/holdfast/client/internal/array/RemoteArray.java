@@ -164,7 +164,7 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
     @Override
     public CompletableFuture<T> updateAsync(int index, UnaryOperator<T> function) {
         checked(index);
-        return executor.supplyAsync(() -> update(index, function));
+        return executor.callbacks().supplyAsync(() -> update(index, function));
     }
 
     // ---- ranges --------------------------------------------------------------------------------------
@@ -277,8 +277,9 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
         if (length <= CellIterator.PAGE) {
             return work.apply(read().iterator());
         }
-        return executor.inOneInstant(cursor -> work.apply(new CellIterator<>(
-                length, (from, to) -> ranges.read(cursor, RemoteArrayView.slice(from, to), format))));
+        return executor.reads()
+                .inOneInstant(cursor -> work.apply(new CellIterator<>(
+                        length, (from, to) -> ranges.read(cursor, RemoteArrayView.slice(from, to), format))));
     }
 
     @Override

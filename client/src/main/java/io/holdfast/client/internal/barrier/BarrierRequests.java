@@ -5,6 +5,7 @@ import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.BarrierAbort;
 import io.holdfast.protocol.v1.BarrierActionDone;
@@ -23,23 +24,18 @@ import org.slf4j.LoggerFactory;
 record BarrierRequests(ObjectRef object, boolean hasAction, CommandExecutor executor) {
     private static final Logger LOG = LoggerFactory.getLogger(BarrierRequests.class);
 
-    /**
-     * Returns the command to arrive. Its result is null after a timeout. The client does not cancel the command,
-     * because it could not know whether the party has passed.
-     */
+    /** Returns the command to arrive. Its result is null after a timeout. */
     WaitCommand<@Nullable BarrierArrival> arrive(long timeoutNanos) {
         BarrierWait.Builder wait = BarrierWait.newBuilder()
                 .setOwnerTag(Thread.currentThread().getId())
                 .setHasAction(hasAction);
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            wait.setTimeoutNanos(timeoutNanos);
-        }
-        return new WaitCommand<>(
-                command(BarrierCommand.newBuilder().setWait(wait)),
-                WaitCommand.UNBOUNDED,
-                null,
-                BarrierRequests::arrival,
-                this::giveBack);
+        return WaitCommand.of(
+                        WaitPolicy.TURN,
+                        timeoutNanos,
+                        wait::setTimeoutNanos,
+                        () -> command(BarrierCommand.newBuilder().setWait(wait)))
+                .<@Nullable BarrierArrival>reading(
+                        null, BarrierRequests::arrival, (arrival, session) -> giveBack(arrival));
     }
 
     private static BarrierArrival arrival(Reply reply, Session session) {

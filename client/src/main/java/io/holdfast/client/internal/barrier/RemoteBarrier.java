@@ -11,12 +11,10 @@ import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
 import io.holdfast.client.internal.session.BrokenRefusalException;
-import io.holdfast.client.internal.session.WithdrawnException;
 import io.holdfast.protocol.v1.BarrierParameters;
 import io.holdfast.protocol.v1.Parameters;
 import java.time.Duration;
 import java.util.concurrent.BrokenBarrierException;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -67,7 +65,7 @@ public final class RemoteBarrier extends RemoteObject<BarrierInfo> implements Sh
 
     @Override
     public int await(long time, TimeUnit unit) throws InterruptedException, BrokenBarrierException, TimeoutException {
-        return arrive(Math.max(0, unit.toNanos(time)));
+        return arrive(Timeouts.nanos(time, unit));
     }
 
     @Override
@@ -76,22 +74,12 @@ public final class RemoteBarrier extends RemoteObject<BarrierInfo> implements Sh
     }
 
     private int arrive(long timeoutNanos) throws InterruptedException, BrokenBarrierException, TimeoutException {
-        if (Thread.currentThread().isInterrupted()) {
-            abort();
-            Thread.interrupted(); // clear the status, because the exception reports the interrupt
-            throw new InterruptedException();
-        }
         BarrierArrival arrival;
         try {
-            arrival = executor.awaitOutcome(requests.arrive(timeoutNanos));
+            // A party that gives up must break the barrier, because the other parties would wait forever.
+            arrival = executor.await(requests.arrive(timeoutNanos).whenWithdrawn(this::abort));
         } catch (BrokenRefusalException e) {
             throw broken(e);
-        } catch (CancellationException e) {
-            if (e instanceof WithdrawnException) {
-                abort(); // otherwise the other parties would wait forever
-            }
-            Thread.interrupted(); // clear the status, because the exception reports the interrupt
-            throw new InterruptedException();
         }
         if (arrival == null) {
             throw timeout();
@@ -149,12 +137,10 @@ public final class RemoteBarrier extends RemoteObject<BarrierInfo> implements Sh
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not throw
     private CompletableFuture<Integer> awaitAsync(long timeoutNanos) {
         CompletableFuture<Integer> result = new CompletableFuture<>();
-        // If the future is cancelled before the command was sent, the barrier must be broken, because the other parties
-        // would wait forever.
         CompletableFuture<@Nullable BarrierArrival> arriving =
-                executor.awaitAsync(requests.arrive(timeoutNanos), requests::abortInBackground);
-        arriving.whenComplete((arrival, error) -> executor.callback(
-                () -> complete(result, arrival, error), refusal -> refuse(result, arrival, error, refusal)));
+                executor.awaitAsync(requests.arrive(timeoutNanos).whenWithdrawn(requests::abortInBackground));
+        arriving.whenComplete((arrival, error) -> executor.callbacks()
+                .dispatch(() -> complete(result, arrival, error), refusal -> refuse(result, arrival, error, refusal)));
         result.whenComplete((index, error) -> arriving.cancel(false));
         return result;
     }

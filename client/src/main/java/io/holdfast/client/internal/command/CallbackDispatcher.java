@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Completes futures, and runs functions of the application, on the callback executor. */
-final class CallbackDispatcher {
+public final class CallbackDispatcher {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SessionKeeper keeper;
@@ -30,7 +30,7 @@ final class CallbackDispatcher {
      *
      * @param rejected receives the exception if the application's executor rejects the task, on a thread of the client
      */
-    void dispatch(Runnable task, Consumer<Throwable> rejected) {
+    public void dispatch(Runnable task, Consumer<Throwable> rejected) {
         dispatch(new Callback(task, rejected));
     }
 
@@ -68,8 +68,20 @@ final class CallbackDispatcher {
         }
     }
 
-    /** Runs a function that makes several calls; see {@link CommandExecutor#supplyAsync}. */
-    <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> function) {
+    /** Runs a function like {@link #supplyAsync}, without a result. */
+    public CompletableFuture<@Nullable Void> runAsync(Runnable function) {
+        return supplyAsync(() -> {
+            function.run();
+            return null;
+        });
+    }
+
+    /**
+     * Runs a function that makes several calls on the callback executor. It occupies a thread until it returns. This is
+     * the asynchronous variant of reads with many pages and of compare-and-set loops. Cancelling the future does not
+     * stop the function.
+     */
+    public <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> function) {
         StackSpace.requireToSend();
         CompletableFuture<T> future = new CompletableFuture<>();
         dispatch(

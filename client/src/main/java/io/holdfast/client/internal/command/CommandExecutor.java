@@ -4,31 +4,20 @@ package io.holdfast.client.internal.command;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.StackSpace;
-import io.holdfast.client.internal.session.Completion;
-import io.holdfast.client.internal.session.CursorLostException;
 import io.holdfast.client.internal.session.PendingRequest;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionLimits;
-import io.holdfast.client.internal.session.WithdrawnException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
-import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.object.StaleAnswer;
 import io.holdfast.protocol.v1.Command;
-import io.holdfast.protocol.v1.OpenCursor;
-import io.holdfast.protocol.v1.Query;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes the commands and queries of shared objects.
@@ -38,15 +27,12 @@ import org.slf4j.LoggerFactory;
  * executor, so that code of the application never runs on a thread that maintains the session.
  *
  * <p>An interrupt does not end a call, because a call ends soon, at the latest with the session. The interrupt status
- * is kept. A {@link WaitCommand} can be interrupted.
+ * is kept. Only {@link #await} can be interrupted.
  *
  * <p>An error in the calling thread, including a {@link StackOverflowError}, affects only its own call; see {@link
  * StackSpace} and {@code Sender}.
  */
 public final class CommandExecutor {
-    // This file is long because it is the one interface between all kinds and the session. The mechanisms are in
-    // PendingWait, ReadCursor and CallbackDispatcher.
-    private static final Logger LOG = LoggerFactory.getLogger(CommandExecutor.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SessionKeeper keeper;
@@ -86,7 +72,7 @@ public final class CommandExecutor {
      * @throws IllegalArgumentException if the lock is in another cluster
      */
     public CommandExecutor guardedBy(LockHandle held) {
-        long unused = idOf(held.lock());
+        long unused = context.idOf(held.lock());
         CommandExecutor guarded = guarded(held::guard);
         Session owner = held instanceof SessionOwned owned ? owned.owner() : null;
         return owner == null ? guarded : guarded.boundTo(owner);
@@ -97,48 +83,26 @@ public final class CommandExecutor {
         return new CommandExecutor(context, guards, session);
     }
 
-    // ---- the client and its cluster -----------------------------------------------------------------
+    // ---- other parts of the client ------------------------------------------------------------------
 
-    /**
-     * Returns whether the other executor belongs to the same cluster, so that equal ids refer to the same object. If a
-     * cluster has no id, the method compares the addresses that the clients know.
-     */
-    public boolean sharesClusterWith(CommandExecutor other) {
-        String own = keeper.cluster().id();
-        String others = other.keeper.cluster().id();
-        if (!own.isEmpty() && !others.isEmpty()) {
-            return own.equals(others);
-        }
-        return keeper == other.keeper || !Collections.disjoint(keeper.addresses(), other.keeper.addresses());
+    /** Returns the parts of the client that all its executors share. */
+    public ClientContext client() {
+        return context;
     }
 
-    /** Returns the id of the cluster, or an empty string if it has none. */
-    public String clusterId() {
-        return keeper.cluster().id();
+    /** Returns the runner of the application's code. */
+    public CallbackDispatcher callbacks() {
+        return context.callbacks();
     }
 
-    /**
-     * Returns the id of an object for a command.
-     *
-     * @throws IllegalArgumentException if the object is in another cluster, where its id refers to another object
-     */
-    public long idOf(SharedObject object) {
-        if (keeper.cluster().isOther(object.clusterId())) {
-            throw new IllegalArgumentException("The object " + new ObjectRef(object.id(), object.name())
-                    + " is in the cluster " + object.clusterId() + ", not in " + clusterId()
-                    + ". Use an object that a client of this cluster has opened.");
-        }
-        return object.id();
+    /** Returns the reads that need several queries. */
+    public PagedReads reads() {
+        return new PagedReads(this);
     }
 
     /** Returns the limits of the current session. */
     public SessionLimits limits() {
         return session().limits();
-    }
-
-    /** Returns the only instance of the class within this client, for example the record of its locks. */
-    public <T> T clientState(Class<T> type, Supplier<T> creator) {
-        return context.state(type, creator);
     }
 
     // ---- commands -----------------------------------------------------------------------------------
@@ -224,128 +188,31 @@ public final class CommandExecutor {
         return context.staleReads().query(query);
     }
 
-    /**
-     * Opens a cursor on the current state, which includes all earlier writes of the session.
-     *
-     * @throws io.holdfast.client.errors.ResourceExhaustedException if the session or the leader has too many open
-     *     cursors
-     */
-    public ReadCursor openCursor() {
-        Session session = session();
-        Query.Builder query = Query.newBuilder().setOpenCursor(OpenCursor.getDefaultInstance());
-        Completion completion =
-                session.submit(PendingRequest.query(query), false).awaitUninterruptibly();
-        return new ReadCursor(session, completion.answer().getCursor().getCursor());
-    }
-
-    /**
-     * Reads the state at one point in time with several queries.
-     *
-     * @param read is called again if its cursor is lost, for example because the leader has changed. It must have no
-     *     side effects
-     */
-    public <T extends @Nullable Object> T inOneInstant(Function<ReadCursor, T> read) {
-        while (true) {
-            try (ReadCursor cursor = openCursor()) {
-                return read.apply(cursor);
-            } catch (CursorLostException e) {
-                LOG.debug("cursor lost; reading again", e);
-            }
-        }
-    }
-
-    /** Executes a read whose result may not fit into one answer. The result shows one point in time. */
-    public <A, T extends @Nullable Object> T read(PagedRead<A, T> read) {
-        A first = query(read.first());
-        return read.isAll().test(first) ? read.reader().apply(first) : inOneInstant(read.further());
-    }
-
-    /**
-     * Executes a read like {@link #read}, without blocking. If one answer is not enough, it uses {@link #supplyAsync}.
-     */
-    public <A, T extends @Nullable Object> CompletableFuture<T> readAsync(PagedRead<A, T> read) {
-        return queryAsync(read.first())
-                .thenCompose(first -> read.isAll().test(first)
-                        ? CompletableFuture.completedFuture(read.reader().apply(first))
-                        : supplyAsync(() -> inOneInstant(read.further())));
-    }
-
     // ---- waits --------------------------------------------------------------------------------------
 
     /**
-     * Waits for a grant. An interrupt, or a timeout that the cluster has not reported, cancels the command. A command
-     * that was not sent yet ends immediately. Otherwise this method waits for the decision of the cluster. If the grant
-     * came before the cancellation, the method returns it, and sets the interrupt status after an interrupt.
+     * Waits until the command succeeds or times out, or the thread is interrupted. A command that was not sent yet then
+     * ends immediately. If the command succeeds in spite of an interrupt, the method returns its result and sets the
+     * interrupt status.
      *
-     * @return the grant, or {@link WaitCommand#timedOut} if nothing was granted
-     * @throws InterruptedException if the thread was interrupted and nothing was granted
+     * @throws InterruptedException if the thread was interrupted and has obtained nothing
      * @throws SessionLostException if the session was lost before the cluster answered
      */
     public <T extends @Nullable Object> T await(WaitCommand<T> wait) throws InterruptedException {
-        requireNotInterrupted();
+        if (Thread.currentThread().isInterrupted()) {
+            throw PendingWait.interrupted(wait, true);
+        }
         return begin(wait, false).interruptibly();
     }
 
-    /**
-     * Waits for an event that grants nothing. An interrupt ends the call immediately, because no result can be lost.
-     */
-    public <T extends @Nullable Object> T observe(WaitCommand<T> wait) throws InterruptedException {
-        requireNotInterrupted();
-        return begin(wait, false).observed();
-    }
-
-    private static void requireNotInterrupted() throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-    }
-
-    /** Waits for a grant. Neither an interrupt nor the client ends the wait. The interrupt status is kept. */
+    /** Waits until the cluster ends the wait. The interrupt status is kept. */
     public <T extends @Nullable Object> T awaitUninterruptibly(WaitCommand<T> wait) {
         return begin(wait, false).uninterruptibly();
     }
 
-    /**
-     * Waits for an outcome that the caller must know. An interrupt asks the cluster once to end the wait. The method
-     * still waits for the outcome, and then sets the interrupt status.
-     *
-     * @throws WithdrawnException if the interrupt came before the command was sent; it has no effect
-     */
-    public <T extends @Nullable Object> T awaitOutcome(WaitCommand<T> wait) {
-        return begin(wait, false).outcome();
-    }
-
-    /**
-     * Waits for a grant without blocking. The value {@link WaitCommand#timedOut} means that nothing was granted. A
-     * future that the application cancels or completes ends immediately. The client then cancels the command, and
-     * returns a grant that came earlier.
-     */
+    /** Waits without blocking. If the application cancels or completes the future, the client cancels the command. */
     public <T extends @Nullable Object> CompletableFuture<T> awaitAsync(WaitCommand<T> wait) {
-        return awaitAsync(wait, () -> {});
-    }
-
-    /**
-     * Waits like {@link #awaitAsync(WaitCommand)}.
-     *
-     * @param whenWithdrawn runs if the future was cancelled before the command was sent, so that the cluster does not
-     *     know of it
-     */
-    public <T extends @Nullable Object> CompletableFuture<T> awaitAsync(WaitCommand<T> wait, Runnable whenWithdrawn) {
-        PendingWait<T> pendingWait = begin(wait, true);
-        pendingWait.pending().onCompletion(completion -> {
-            if (completion.isWithdrawn()) {
-                whenWithdrawn.run();
-            }
-        });
-        return pendingWait.future();
-    }
-
-    /**
-     * Waits like {@link #awaitOutcome}, without blocking. Cancelling the future asks the cluster to end the wait, and
-     * the future is completed with the decision of the cluster.
-     */
-    public <T extends @Nullable Object> CompletableFuture<T> awaitOutcomeAsync(WaitCommand<T> wait) {
-        return begin(wait, true).outcomeFuture();
+        return begin(wait, true).future();
     }
 
     private <T extends @Nullable Object> PendingWait<T> begin(WaitCommand<T> wait, boolean async) {
@@ -356,37 +223,9 @@ public final class CommandExecutor {
         return pendingWait;
     }
 
-    // ---- callbacks ----------------------------------------------------------------------------------
-
-    /**
-     * Runs a function that makes several calls on the callback executor. It occupies a thread until it returns. This is
-     * the asynchronous variant of reads with many pages and of compare-and-set loops. Cancelling the future does not
-     * stop the function.
-     */
-    public <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> function) {
-        return context.callbacks().supplyAsync(function);
-    }
-
-    /** Runs a function like {@link #supplyAsync}, without a result. */
-    public CompletableFuture<@Nullable Void> runAsync(Runnable function) {
-        return supplyAsync(() -> {
-            function.run();
-            return null;
-        });
-    }
-
-    /**
-     * Runs a task on the callback executor.
-     *
-     * @param rejected receives the exception if the application's executor rejects the task, on a thread of the client
-     */
-    public void callback(Runnable task, Consumer<Throwable> rejected) {
-        context.callbacks().dispatch(task, rejected);
-    }
-
     // ---- requests -----------------------------------------------------------------------------------
 
-    private Session session() {
+    Session session() {
         Session only = bound;
         return only == null ? keeper.session() : only;
     }

@@ -6,15 +6,17 @@ import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.PendingRequest;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionKeeper;
+import io.holdfast.protocol.v1.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wait that was sent, with the different ways to wait for its outcome, as {@link CommandExecutor} describes them.
- * Exactly one of them is used.
+ * A wait that was sent. Its caller uses one of three ways to get the outcome, and the {@link WaitPolicy} decides the
+ * rest.
  *
  * <p>If the caller does not get the outcome, for example because of an {@link Error}, the wait is cancelled, and a
  * grant is returned.
@@ -32,9 +34,19 @@ record PendingWait<T extends @Nullable Object>(
      */
     private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
+    /** Returns the exception of an interrupt that has ended a wait without an effect. */
+    static InterruptedException interrupted(WaitCommand<?> command, boolean isWithdrawn) {
+        Runnable withdrawn = command.withdrawn();
+        if (isWithdrawn && withdrawn != null) {
+            withdrawn.run();
+        }
+        Thread.interrupted(); // clear the status, because the exception reports the interrupt
+        return new InterruptedException();
+    }
+
     T interruptibly() throws InterruptedException {
         try {
-            return decided();
+            return read(command.policy() == WaitPolicy.SIGNAL ? pending.await() : decision());
         } catch (Throwable e) {
             abandon();
             throw e;
@@ -45,28 +57,21 @@ record PendingWait<T extends @Nullable Object>(
      * Waits for the decision of the cluster. An interrupt, or a timeout that the cluster has not reported, asks the
      * cluster to end the wait.
      */
-    private T decided() throws InterruptedException {
-        boolean interrupted = false;
+    private Completion decision() throws InterruptedException {
         try {
-            if (hasLocalEnd()) {
-                pending.await(localNanos());
-            } else {
-                pending.await();
-            }
+            return command.hasLocalEnd() ? pending.await(localNanos()) : pending.await();
         } catch (TimeoutException e) {
             session.cancel(pending);
+            return pending.awaitUninterruptibly();
         } catch (InterruptedException e) {
             session.cancel(pending);
-            interrupted = true;
-        }
-        Completion completion = pending.awaitUninterruptibly();
-        if (interrupted && completion.isCancelled()) {
-            throw new InterruptedException();
-        }
-        if (interrupted) {
+            Completion completion = pending.awaitUninterruptibly();
             Thread.currentThread().interrupt();
+            if (completion.isCancelled()) {
+                throw interrupted(command, completion.isWithdrawn());
+            }
+            return completion;
         }
-        return read(completion);
     }
 
     T uninterruptibly() {
@@ -78,18 +83,13 @@ record PendingWait<T extends @Nullable Object>(
         }
     }
 
-    T observed() throws InterruptedException {
-        try {
-            return read(pending.await());
-        } catch (Throwable e) {
-            abandon();
-            throw e;
-        }
+    /** Returns the result. A wait that this client has cancelled counts as a timeout. */
+    private T read(Completion completion) {
+        return completion.isCancelled() ? command.timedOut() : read(completion.reply());
     }
 
-    /** Returns the grant, or the value for a timeout. A wait that this client has cancelled counts as a timeout. */
-    private T read(Completion completion) {
-        return completion.isCancelled() ? command.timedOut() : command.read(completion.reply(), session);
+    private T read(Reply reply) {
+        return reply.hasTimedOut() ? command.timedOut() : command.reader().apply(reply, session);
     }
 
     /** Cancels the wait, because nobody waits for its outcome, and returns a grant that comes nevertheless. */
@@ -99,39 +99,29 @@ record PendingWait<T extends @Nullable Object>(
     }
 
     private void giveBack(Completion completion) {
-        if (completion.isGrant()) {
-            command.giveBack().accept(command.read(completion.reply(), session));
+        if (completion.isGrant() && command.giveBack() != null) {
+            giveBack(read(completion));
         }
     }
 
-    T outcome() {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return command.read(pending.await().reply(), session);
-                } catch (InterruptedException e) {
-                    if (!interrupted) {
-                        session.cancel(pending);
-                    }
-                    interrupted = true;
-                }
-            }
-        } catch (Throwable e) {
-            if (!pending.isDone()) {
-                abandon();
-            }
-            throw e;
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+    private void giveBack(T unwanted) {
+        BiConsumer<T, Session> giveBack = command.giveBack();
+        if (giveBack != null) {
+            giveBack.accept(unwanted, session);
         }
     }
 
     CompletableFuture<T> future() {
         try {
-            return newFuture();
+            Runnable withdrawn = command.withdrawn();
+            if (withdrawn != null) {
+                pending.onCompletion(completion -> {
+                    if (completion.isWithdrawn()) {
+                        withdrawn.run();
+                    }
+                });
+            }
+            return command.policy() == WaitPolicy.ITEM ? outcomeFuture() : newFuture();
         } catch (Throwable e) { // for example if memory is exhausted
             abandon();
             throw e;
@@ -143,7 +133,7 @@ record PendingWait<T extends @Nullable Object>(
         pending.onCompletion(completion -> callbacks.dispatch(
                 () -> deliver(completion, result), rejection -> reject(completion, result, rejection)));
         onCompletion(result, () -> session.cancel(pending));
-        if (hasLocalEnd()) {
+        if (command.hasLocalEnd()) {
             Future<?> giveUp = keeper.schedule(() -> session.cancel(pending), localNanos());
             onCompletion(result, () -> giveUp.cancel(false));
         }
@@ -159,7 +149,7 @@ record PendingWait<T extends @Nullable Object>(
             return;
         }
         if (!result.complete(value) && completion.isGrant()) {
-            command.giveBack().accept(value);
+            giveBack(value);
         }
     }
 
@@ -177,10 +167,10 @@ record PendingWait<T extends @Nullable Object>(
      * Returns a future that is completed with the outcome even if the application's executor rejects the task, because
      * the outcome must not be lost.
      */
-    CompletableFuture<T> outcomeFuture() {
+    private CompletableFuture<T> outcomeFuture() {
         OutcomeFuture<T> result = new OutcomeFuture<>(() -> session.cancel(pending));
         pending.onCompletion(completion -> {
-            Runnable decided = () -> result.decided(() -> command.read(completion.reply(), session));
+            Runnable decided = () -> result.decided(() -> read(completion.reply()));
             callbacks.dispatch(decided, rejection -> decided.run());
         });
         return result;
@@ -189,10 +179,6 @@ record PendingWait<T extends @Nullable Object>(
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not throw
     private static void onCompletion(CompletableFuture<?> result, Runnable task) {
         result.whenComplete((value, error) -> task.run());
-    }
-
-    private boolean hasLocalEnd() {
-        return !command.isUnbounded() && command.mayPark();
     }
 
     private long localNanos() {

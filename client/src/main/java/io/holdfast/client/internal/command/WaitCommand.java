@@ -4,40 +4,75 @@ package io.holdfast.client.internal.command;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Reply;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that can wait, with functions that convert its grant and return a grant that nobody waits for.
+ * A command that can wait, with all that the client must know to end it. Each call needs a new instance.
  *
  * @param command the command, in which only the operation is set
- * @param timeoutNanos the time after which the client cancels the command if there is no answer. 0 if the command does
- *     not wait. {@link #UNBOUNDED} if the client does not cancel it, for example because only the cluster can decide
- *     that a timeout has expired
+ * @param timeoutNanos the timeout in the command; 0 if it does not wait, or {@link #UNBOUNDED}
  * @param timedOut the result after a timeout
- * @param grant converts the reply of a grant in a session
- * @param giveBack returns a grant; runs on the transport's thread and must not block
+ * @param reader converts the reply of a success in a session
+ * @param giveBack returns a result that nobody waits for; may run on the transport's thread and must not block
+ * @param withdrawn runs if the caller gives up before the command is sent, in the thread that gives up
  */
 public record WaitCommand<T extends @Nullable Object>(
         Command.Builder command,
+        WaitPolicy policy,
         long timeoutNanos,
         T timedOut,
-        BiFunction<Reply, Session, T> grant,
-        Consumer<T> giveBack) {
-    /** Timeout of a command that the client does not cancel. */
+        BiFunction<Reply, Session, T> reader,
+        @Nullable BiConsumer<T, Session> giveBack,
+        @Nullable Runnable withdrawn) {
+    /** Timeout of a command that waits without a time limit. */
     public static final long UNBOUNDED = -1;
 
-    boolean isUnbounded() {
-        return timeoutNanos == UNBOUNDED;
+    /**
+     * Creates a wait whose result is true, or false after a timeout.
+     *
+     * @param setTimeout sets the timeout in the operation
+     * @param command wraps the operation, after its timeout was set
+     */
+    public static WaitCommand<Boolean> of(
+            WaitPolicy policy, long timeoutNanos, LongConsumer setTimeout, Supplier<Command.Builder> command) {
+        if (timeoutNanos != UNBOUNDED) {
+            setTimeout.accept(timeoutNanos);
+        }
+        return new WaitCommand<>(command.get(), policy, timeoutNanos, false, (reply, session) -> true, null, null);
+    }
+
+    /** Returns this wait with another result, which cannot be returned. */
+    public <R extends @Nullable Object> WaitCommand<R> reading(R none, BiFunction<Reply, Session, R> result) {
+        return reading(none, result, null);
+    }
+
+    /** Returns this wait with another result. */
+    public <R extends @Nullable Object> WaitCommand<R> reading(
+            R none, BiFunction<Reply, Session, R> result, @Nullable BiConsumer<R, Session> unwanted) {
+        return new WaitCommand<>(command, policy, timeoutNanos, none, result, unwanted, withdrawn);
+    }
+
+    /** Returns this wait with the result null. */
+    public WaitCommand<@Nullable Void> withoutResult() {
+        return this.<@Nullable Void>reading(null, (reply, session) -> null);
+    }
+
+    /** Returns this wait with a task for its withdrawal. */
+    public WaitCommand<T> whenWithdrawn(Runnable task) {
+        return new WaitCommand<>(command, policy, timeoutNanos, timedOut, reader, giveBack, task);
     }
 
     /** Returns whether the cluster can park the command. */
     boolean mayPark() {
-        return timeoutNanos != 0;
+        return timeoutNanos != 0 || policy == WaitPolicy.TURN;
     }
 
-    T read(Reply reply, Session session) {
-        return reply.hasTimedOut() ? timedOut : grant.apply(reply, session);
+    /** Returns whether the client cancels the command if the cluster does not report its timeout. */
+    boolean hasLocalEnd() {
+        return policy == WaitPolicy.GRANT && timeoutNanos > 0;
     }
 }

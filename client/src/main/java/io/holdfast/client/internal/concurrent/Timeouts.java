@@ -3,6 +3,7 @@ package io.holdfast.client.internal.concurrent;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /** Converts durations for the protocol and for messages. */
 public final class Timeouts {
@@ -24,6 +25,11 @@ public final class Timeouts {
         } catch (ArithmeticException e) {
             return Long.MAX_VALUE;
         }
+    }
+
+    /** Returns a time in nanoseconds, like {@link #nanos(Duration)}. */
+    public static long nanos(long time, TimeUnit unit) {
+        return Math.max(0, unit.toNanos(time));
     }
 
     /**

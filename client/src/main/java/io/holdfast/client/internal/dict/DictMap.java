@@ -49,19 +49,19 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
 
     @Override
     public void putAll(Map<? extends K, ? extends V> map) {
-        bulk.putAll(isSame(map) ? executor.read(whole.copy()) : map);
+        bulk.putAll(isSame(map) ? executor.reads().read(whole.copy()) : map);
     }
 
     /** Returns whether the other object is an instance for the same dict. */
     private boolean isSame(@Nullable Object other) {
         return other instanceof DictMap<?, ?> dict
                 && requests.object().id() == dict.requests.object().id()
-                && executor.sharesClusterWith(dict.executor);
+                && executor.client().sharesClusterWith(dict.executor.client());
     }
 
     @Override
     public CompletableFuture<@Nullable Void> putAllAsync(Map<? extends K, ? extends V> map) {
-        return executor.runAsync(() -> putAll(map));
+        return executor.callbacks().runAsync(() -> putAll(map));
     }
 
     @Override
@@ -73,7 +73,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public CompletableFuture<@Nullable V> computeAsync(
             K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
-        return executor.supplyAsync(() -> compute(key, function));
+        return executor.callbacks().supplyAsync(() -> compute(key, function));
     }
 
     @Override
@@ -90,7 +90,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public CompletableFuture<@Nullable V> computeIfPresentAsync(
             K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
-        return executor.supplyAsync(() -> computeIfPresent(key, function));
+        return executor.callbacks().supplyAsync(() -> computeIfPresent(key, function));
     }
 
     @Override
@@ -101,7 +101,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public CompletableFuture<@Nullable V> computeIfAbsentAsync(
             K key, Function<? super K, ? extends @Nullable V> function) {
-        return executor.supplyAsync(() -> computeIfAbsent(key, function));
+        return executor.callbacks().supplyAsync(() -> computeIfAbsent(key, function));
     }
 
     @Override
@@ -114,7 +114,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public CompletableFuture<@Nullable V> mergeAsync(
             K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
-        return executor.supplyAsync(() -> merge(key, value, function));
+        return executor.callbacks().supplyAsync(() -> merge(key, value, function));
     }
 
     @Override
@@ -127,7 +127,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
 
     @Override
     public CompletableFuture<@Nullable Void> replaceAllAsync(BiFunction<? super K, ? super V, ? extends V> function) {
-        return executor.runAsync(() -> replaceAll(function));
+        return executor.callbacks().runAsync(() -> replaceAll(function));
     }
 
     @Override
@@ -152,7 +152,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
 
     @Override
     public CompletableFuture<Boolean> containsValueAsync(V value) {
-        return executor.supplyAsync(() -> containsValue(value));
+        return executor.callbacks().supplyAsync(() -> containsValue(value));
     }
 
     @Override

@@ -97,7 +97,7 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
     }
 
     private <R> R read(Function<Iterator<MapEntry>, R> reader) {
-        return executor.read(reading(reader));
+        return executor.reads().read(reading(reader));
     }
 
     private <R> PagedRead<DictEntries, R> reading(Function<Iterator<MapEntry>, R> reader) {

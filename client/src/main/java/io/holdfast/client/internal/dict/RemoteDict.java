@@ -48,7 +48,7 @@ public final class RemoteDict<K, V> extends DictMap<K, V> {
 
     @Override
     public String clusterId() {
-        return executor.clusterId();
+        return executor.client().clusterId();
     }
 
     @Override
@@ -260,11 +260,11 @@ public final class RemoteDict<K, V> extends DictMap<K, V> {
 
     @Override
     public Map<K, V> copy() {
-        return executor.read(whole.copy());
+        return executor.reads().read(whole.copy());
     }
 
     @Override
     public CompletableFuture<Map<K, V>> copyAsync() {
-        return executor.readAsync(whole.copy());
+        return executor.reads().readAsync(whole.copy());
     }
 }

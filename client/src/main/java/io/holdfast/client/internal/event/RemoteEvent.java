@@ -8,9 +8,9 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
-import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.object.ObjectOpener;
-import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.internal.object.RemoteSignal;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.StaleAnswer;
@@ -24,13 +24,11 @@ import io.holdfast.protocol.v1.EventSet;
 import io.holdfast.protocol.v1.EventWait;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** An event of the cluster. */
-public final class RemoteEvent extends RemoteObject<EventInfo> implements SharedEvent {
+public final class RemoteEvent extends RemoteSignal<EventInfo> implements SharedEvent {
     RemoteEvent(ObjectRef object, CommandExecutor executor) {
         super(object, executor, EventKind.KIND);
     }
@@ -77,31 +75,6 @@ public final class RemoteEvent extends RemoteObject<EventInfo> implements Shared
     }
 
     @Override
-    public void await() throws InterruptedException {
-        executor.observe(unboundedWait());
-    }
-
-    @Override
-    public boolean await(Duration timeout) throws InterruptedException {
-        return executor.observe(timedWait(Timeouts.nanos(timeout)));
-    }
-
-    @Override
-    public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        return executor.observe(timedWait(Math.max(0, unit.toNanos(time))));
-    }
-
-    @Override
-    public CompletableFuture<@Nullable Void> awaitAsync() {
-        return executor.awaitAsync(unboundedWait());
-    }
-
-    @Override
-    public CompletableFuture<Boolean> awaitAsync(Duration timeout) {
-        return executor.awaitAsync(timedWait(Timeouts.nanos(timeout)));
-    }
-
-    @Override
     public SharedEvent guardedBy(LockHandle held) {
         return new RemoteEvent(object, executor.guardedBy(held));
     }
@@ -128,26 +101,15 @@ public final class RemoteEvent extends RemoteObject<EventInfo> implements Shared
                 answer -> answer.getEvent().getSet());
     }
 
-    private WaitCommand<Boolean> timedWait(long timeoutNanos) {
-        return waitCommand(timeoutNanos, true, false);
-    }
-
-    private WaitCommand<@Nullable Void> unboundedWait() {
-        return waitCommand(WaitCommand.UNBOUNDED, null, null);
-    }
-
-    private <T extends @Nullable Object> WaitCommand<T> waitCommand(long timeoutNanos, T set, T timedOut) {
+    @Override
+    protected WaitCommand<Boolean> waitCommand(long timeoutNanos) {
         EventWait.Builder wait =
                 EventWait.newBuilder().setOwnerTag(Thread.currentThread().getId());
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            wait.setTimeoutNanos(timeoutNanos);
-        }
-        return new WaitCommand<>(
-                command(EventCommand.newBuilder().setWait(wait)),
-                timeoutNanos == 0 ? 0 : WaitCommand.UNBOUNDED,
-                timedOut,
-                (reply, session) -> set,
-                ignored -> {});
+        return WaitCommand.of(
+                WaitPolicy.SIGNAL,
+                timeoutNanos,
+                wait::setTimeoutNanos,
+                () -> command(EventCommand.newBuilder().setWait(wait)));
     }
 
     private Command.Builder command(EventCommand.Builder event) {

@@ -6,9 +6,9 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
-import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.object.ObjectOpener;
-import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.internal.object.RemoteSignal;
 import io.holdfast.client.latch.LatchInfo;
 import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.lock.LockHandle;
@@ -25,13 +25,11 @@ import io.holdfast.protocol.v1.LatchWait;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Reply;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A latch of the cluster. */
-public final class RemoteLatch extends RemoteObject<LatchInfo> implements SharedLatch {
+public final class RemoteLatch extends RemoteSignal<LatchInfo> implements SharedLatch {
     RemoteLatch(ObjectRef object, CommandExecutor executor) {
         super(object, executor, LatchKind.KIND);
     }
@@ -80,31 +78,6 @@ public final class RemoteLatch extends RemoteObject<LatchInfo> implements Shared
     }
 
     @Override
-    public void await() throws InterruptedException {
-        executor.observe(unboundedWait());
-    }
-
-    @Override
-    public boolean await(Duration timeout) throws InterruptedException {
-        return executor.observe(timedWait(Timeouts.nanos(timeout)));
-    }
-
-    @Override
-    public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        return executor.observe(timedWait(Math.max(0, unit.toNanos(time))));
-    }
-
-    @Override
-    public CompletableFuture<@Nullable Void> awaitAsync() {
-        return executor.awaitAsync(unboundedWait());
-    }
-
-    @Override
-    public CompletableFuture<Boolean> awaitAsync(Duration timeout) {
-        return executor.awaitAsync(timedWait(Timeouts.nanos(timeout)));
-    }
-
-    @Override
     public SharedLatch guardedBy(LockHandle held) {
         return new RemoteLatch(object, executor.guardedBy(held));
     }
@@ -143,26 +116,15 @@ public final class RemoteLatch extends RemoteObject<LatchInfo> implements Shared
                 answer -> (long) answer.getLatch().getCount());
     }
 
-    private WaitCommand<Boolean> timedWait(long timeoutNanos) {
-        return waitCommand(timeoutNanos, true, false);
-    }
-
-    private WaitCommand<@Nullable Void> unboundedWait() {
-        return waitCommand(WaitCommand.UNBOUNDED, null, null);
-    }
-
-    private <T extends @Nullable Object> WaitCommand<T> waitCommand(long timeoutNanos, T open, T timedOut) {
+    @Override
+    protected WaitCommand<Boolean> waitCommand(long timeoutNanos) {
         LatchWait.Builder wait =
                 LatchWait.newBuilder().setOwnerTag(Thread.currentThread().getId());
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            wait.setTimeoutNanos(timeoutNanos);
-        }
-        return new WaitCommand<>(
-                command(LatchCommand.newBuilder().setWait(wait)),
-                timeoutNanos == 0 ? 0 : WaitCommand.UNBOUNDED,
-                timedOut,
-                (reply, session) -> open,
-                ignored -> {});
+        return WaitCommand.of(
+                WaitPolicy.SIGNAL,
+                timeoutNanos,
+                wait::setTimeoutNanos,
+                () -> command(LatchCommand.newBuilder().setWait(wait)));
     }
 
     private Command.Builder command(LatchCommand.Builder latch) {

@@ -71,19 +71,21 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
     @Override
     public int indexOf(@Nullable Object element) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? -1 : executor.read(reads.index(wanted, false));
+        return wanted == null ? -1 : executor.reads().read(reads.index(wanted, false));
     }
 
     @Override
     public CompletableFuture<Integer> indexOfAsync(E element) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? CompletableFuture.completedFuture(-1) : executor.readAsync(reads.index(wanted, false));
+        return wanted == null
+                ? CompletableFuture.completedFuture(-1)
+                : executor.reads().readAsync(reads.index(wanted, false));
     }
 
     @Override
     public int indexOf(@Nullable Object element, int from, int to) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? -1 : executor.read(reads.index(wanted, from, to));
+        return wanted == null ? -1 : executor.reads().read(reads.index(wanted, from, to));
     }
 
     @Override
@@ -91,31 +93,35 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
         Value wanted = codec.lookup(element);
         return wanted == null
                 ? CompletableFuture.completedFuture(-1)
-                : executor.readAsync(reads.index(wanted, from, to));
+                : executor.reads().readAsync(reads.index(wanted, from, to));
     }
 
     @Override
     public int lastIndexOf(@Nullable Object element) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? -1 : executor.read(reads.index(wanted, true));
+        return wanted == null ? -1 : executor.reads().read(reads.index(wanted, true));
     }
 
     @Override
     public CompletableFuture<Integer> lastIndexOfAsync(E element) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? CompletableFuture.completedFuture(-1) : executor.readAsync(reads.index(wanted, true));
+        return wanted == null
+                ? CompletableFuture.completedFuture(-1)
+                : executor.reads().readAsync(reads.index(wanted, true));
     }
 
     @Override
     public long count(@Nullable Object element) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? 0 : executor.read(reads.count(wanted));
+        return wanted == null ? 0 : executor.reads().read(reads.count(wanted));
     }
 
     @Override
     public CompletableFuture<Long> countAsync(E element) {
         Value wanted = codec.lookup(element);
-        return wanted == null ? CompletableFuture.completedFuture(0L) : executor.readAsync(reads.count(wanted));
+        return wanted == null
+                ? CompletableFuture.completedFuture(0L)
+                : executor.reads().readAsync(reads.count(wanted));
     }
 
     @Override
@@ -150,7 +156,7 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
     private boolean isSame(@Nullable Object other) {
         return other instanceof ListCollection<?> list
                 && requests.object().id() == list.requests.object().id()
-                && executor.sharesClusterWith(list.executor);
+                && executor.client().sharesClusterWith(list.executor.client());
     }
 
     @Override
@@ -166,7 +172,7 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
 
     @Override
     public CompletableFuture<Boolean> removeAllAsync(Collection<?> all) {
-        return executor.supplyAsync(() -> removeAll(all));
+        return executor.callbacks().supplyAsync(() -> removeAll(all));
     }
 
     @Override
@@ -177,7 +183,7 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
 
     @Override
     public CompletableFuture<Boolean> retainAllAsync(Collection<?> all) {
-        return executor.supplyAsync(() -> retainAll(all));
+        return executor.callbacks().supplyAsync(() -> retainAll(all));
     }
 
     @Override
@@ -187,7 +193,7 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
 
     @Override
     public CompletableFuture<Boolean> removeIfAsync(Predicate<? super E> condition) {
-        return executor.supplyAsync(() -> removeIf(condition));
+        return executor.callbacks().supplyAsync(() -> removeIf(condition));
     }
 
     @Override
@@ -197,7 +203,7 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
 
     @Override
     public CompletableFuture<@Nullable Void> replaceAllAsync(UnaryOperator<E> function) {
-        return executor.runAsync(() -> replaceAll(function));
+        return executor.callbacks().runAsync(() -> replaceAll(function));
     }
 
     @Override
@@ -207,7 +213,7 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
 
     @Override
     public CompletableFuture<@Nullable Void> sortAsync(@Nullable Comparator<? super E> comparator) {
-        return executor.runAsync(() -> sort(comparator));
+        return executor.callbacks().runAsync(() -> sort(comparator));
     }
 
     @Override
@@ -262,12 +268,12 @@ abstract sealed class ListCollection<E extends @Nullable Object> extends Abstrac
 
     @Override
     public List<E> copy() {
-        return executor.read(elements(ListRequests.ALL));
+        return executor.reads().read(elements(ListRequests.ALL));
     }
 
     @Override
     public CompletableFuture<List<E>> copyAsync() {
-        return executor.readAsync(elements(ListRequests.ALL));
+        return executor.reads().readAsync(elements(ListRequests.ALL));
     }
 
     final PagedRead<ListElements, List<E>> elements(Slice slice) {

@@ -74,7 +74,7 @@ record OptimisticUpdates<E extends @Nullable Object>(
     private void arrange(Comparator<? super E> comparator) {
         boolean done;
         do {
-            ListReads.Elements now = executor.read(reads.elements(ListRequests.ALL, all -> all));
+            ListReads.Elements now = executor.reads().read(reads.elements(ListRequests.ALL, all -> all));
             List<E> elements = codec.decode(now.values());
             List<Integer> order =
                     new ArrayList<>(IntStream.range(0, elements.size()).boxed().toList());
@@ -86,7 +86,7 @@ record OptimisticUpdates<E extends @Nullable Object>(
     /** Removes all elements that satisfy the condition, atomically. Returns false if there are none. */
     boolean removeIf(Predicate<? super E> condition) {
         while (true) {
-            ListReads.Elements now = executor.read(reads.elements(ListRequests.ALL, all -> all));
+            ListReads.Elements now = executor.reads().read(reads.elements(ListRequests.ALL, all -> all));
             BitSet kept = new BitSet();
             for (int i = 0; i < now.values().size(); i++) {
                 kept.set(i, !condition.test(codec.decode(now.values().get(i))));

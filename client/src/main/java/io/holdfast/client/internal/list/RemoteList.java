@@ -48,7 +48,7 @@ public final class RemoteList<E extends @Nullable Object> extends ListCollection
 
     @Override
     public String clusterId() {
-        return executor.clusterId();
+        return executor.client().clusterId();
     }
 
     @Override
@@ -230,12 +230,12 @@ public final class RemoteList<E extends @Nullable Object> extends ListCollection
 
     @Override
     public List<E> slice(int from, int to, int step) {
-        return executor.read(elements(ListRequests.slice(from, to, step)));
+        return executor.reads().read(elements(ListRequests.slice(from, to, step)));
     }
 
     @Override
     public CompletableFuture<List<E>> sliceAsync(int from, int to, int step) {
-        return executor.readAsync(elements(ListRequests.slice(from, to, step)));
+        return executor.reads().readAsync(elements(ListRequests.slice(from, to, step)));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.holdfast.client.errors.ServerFaultException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.protocol.v1.Command;
@@ -87,11 +88,11 @@ final class ConditionAwait {
     <T extends @Nullable Object> WaitCommand<T> begin(
             long condition, long timeoutNanos, Function<ConditionWoken, T> reader) {
         ConditionWait.Builder wait = ConditionWait.newBuilder();
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            wait.setTimeoutNanos(timeoutNanos);
-        }
-        Command.Builder command =
-                Command.newBuilder().setCondition(command(condition).setWait(wait));
+        WaitCommand<Boolean> command = WaitCommand.of(
+                WaitPolicy.TURN,
+                timeoutNanos,
+                wait::setTimeoutNanos,
+                () -> Command.newBuilder().setCondition(command(condition).setWait(wait)));
         synchronized (lock.heldLocks().unanswered()) {
             LockHold held = holding != null ? holding : lock.followingWait(); // a grant may have been read meanwhile
             if (held != null) {
@@ -99,17 +100,14 @@ final class ConditionAwait {
             }
             lock.passUnansweredTo(this, held != null);
         }
-        return new WaitCommand<>(
-                command,
-                WaitCommand.UNBOUNDED,
-                reader.apply(
-                        ConditionWoken.getDefaultInstance()), // not used, because the client does not cancel the wait
+        return command.reading(
+                reader.apply(ConditionWoken.getDefaultInstance()), // not used, because the reply reports a timeout
                 (reply, session) -> {
                     ConditionWoken woken = reply.getCondition().getWoken();
                     woken(woken, session);
                     return reader.apply(woken);
                 },
-                woken -> giveBack());
+                (woken, session) -> giveBack());
     }
 
     private void suspend(LockHold held) {
@@ -211,6 +209,12 @@ final class ConditionAwait {
             }
             return e;
         });
+    }
+
+    /** Handles an interrupt before the wait was sent. */
+    void withdrawn() {
+        ending = this::keepLock;
+        keepLock();
     }
 
     private void rememberFailure(RuntimeException e) {

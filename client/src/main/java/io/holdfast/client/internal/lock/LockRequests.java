@@ -7,6 +7,7 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.lock.LockHandle;
@@ -59,7 +60,7 @@ final class LockRequests {
     }
 
     private static HeldLocks heldLocks(CommandExecutor executor) {
-        return executor.clientState(HeldLocks.class, HeldLocks::new);
+        return executor.client().state(HeldLocks.class, HeldLocks::new);
     }
 
     LockRequests ownedBy(LongSupplier tag) {
@@ -183,19 +184,19 @@ final class LockRequests {
     private WaitCommand<@Nullable LockHandle> acquire(
             long tag, long timeoutNanos, BiFunction<LockAcquired, Session, RemoteLockHandle> reader) {
         LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag);
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            acquire.setTimeoutNanos(timeoutNanos);
-        }
-        return new WaitCommand<>(
-                command(LockCommand.newBuilder().setAcquire(acquire)),
-                timeoutNanos,
-                null,
-                (reply, session) -> reader.apply(reply.getLock().getAcquired(), session),
-                granted -> {
-                    if (granted instanceof RemoteLockHandle handle) {
-                        handle.giveBack();
-                    }
-                });
+        return WaitCommand.of(
+                        WaitPolicy.GRANT,
+                        timeoutNanos,
+                        acquire::setTimeoutNanos,
+                        () -> command(LockCommand.newBuilder().setAcquire(acquire)))
+                .<@Nullable LockHandle>reading(
+                        null,
+                        (reply, session) -> reader.apply(reply.getLock().getAcquired(), session),
+                        (granted, session) -> {
+                            if (granted instanceof RemoteLockHandle handle) {
+                                handle.giveBack();
+                            }
+                        });
     }
 
     /** Records a grant that has no handle yet. */

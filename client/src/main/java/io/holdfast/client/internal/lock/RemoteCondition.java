@@ -7,7 +7,6 @@ import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
-import io.holdfast.client.internal.session.WithdrawnException;
 import io.holdfast.client.lock.ConditionInfo;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedMutex;
@@ -56,7 +55,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
 
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        return awaitEnd(Math.max(0, unit.toNanos(time))) == How.NOTIFIED;
+        return awaitEnd(Timeouts.nanos(time, unit)) == How.NOTIFIED;
     }
 
     @Override
@@ -104,10 +103,10 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         WaitCommand<How> wait = waiting.begin(id(), timeoutNanos, woken -> woken.getHow());
         How how;
         try {
-            how = executor.awaitOutcome(wait);
-        } catch (WithdrawnException e) {
-            waiting.failed(e);
-            how = How.CANCELLED;
+            how = executor.await(wait);
+        } catch (InterruptedException e) { // before the wait was sent
+            waiting.withdrawn();
+            throw e;
         } catch (RuntimeException e) {
             throw waiting.failed(e);
         } catch (Error e) {

@@ -74,7 +74,7 @@ public abstract sealed class RemoteMutex extends RemoteObject<LockInfo> implemen
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-        return executor.await(requests.acquire(this, Math.max(0, unit.toNanos(time)))) != null;
+        return executor.await(requests.acquire(this, Timeouts.nanos(time, unit))) != null;
     }
 
     @Override

@@ -147,12 +147,12 @@ public final class RemoteNamespace extends RemoteObject<NamespaceInfo> implement
 
     @Override
     public List<String> names() {
-        return executor.read(allNames());
+        return executor.reads().read(allNames());
     }
 
     @Override
     public CompletableFuture<List<String>> namesAsync() {
-        return executor.readAsync(allNames());
+        return executor.reads().readAsync(allNames());
     }
 
     private PagedRead<NamespaceAttributes, List<String>> allNames() {
@@ -165,12 +165,12 @@ public final class RemoteNamespace extends RemoteObject<NamespaceInfo> implement
 
     @Override
     public Map<String, @Nullable Object> asMap() {
-        return executor.read(all());
+        return executor.reads().read(all());
     }
 
     @Override
     public CompletableFuture<Map<String, @Nullable Object>> asMapAsync() {
-        return executor.readAsync(all());
+        return executor.reads().readAsync(all());
     }
 
     private PagedRead<NamespaceAttributes, Map<String, @Nullable Object>> all() {

@@ -30,7 +30,7 @@ public abstract class RemoteObject<I extends ObjectInfo> implements SharedObject
 
     @Override
     public final String clusterId() {
-        return executor.clusterId();
+        return executor.client().clusterId();
     }
 
     @Override
@@ -48,7 +48,7 @@ public abstract class RemoteObject<I extends ObjectInfo> implements SharedObject
     public final boolean equals(@Nullable Object other) {
         return other instanceof RemoteObject<?> remote
                 && object.id() == remote.object.id()
-                && executor.sharesClusterWith(remote.executor);
+                && executor.client().sharesClusterWith(remote.executor.client());
     }
 
     @Override

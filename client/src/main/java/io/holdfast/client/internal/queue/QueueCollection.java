@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -145,7 +144,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
     @Override
     public boolean contains(@Nullable Object item) {
         Value wanted = lookup(item);
-        return wanted != null && requests.executor().read(finding(wanted));
+        return wanted != null && requests.executor().reads().read(finding(wanted));
     }
 
     @Override
@@ -153,7 +152,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
         Value wanted = lookup(item);
         return wanted == null
                 ? CompletableFuture.completedFuture(false)
-                : requests.executor().readAsync(finding(wanted));
+                : requests.executor().reads().readAsync(finding(wanted));
     }
 
     private PagedRead<QueueFound, Boolean> finding(Value wanted) {
@@ -189,7 +188,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
 
     @Override
     public String clusterId() {
-        return requests.executor().clusterId();
+        return requests.executor().client().clusterId();
     }
 
     @Override
@@ -200,7 +199,9 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
     private boolean isSame(@Nullable Object other) {
         return other instanceof QueueCollection<?> queue
                 && requests.object().id() == queue.requests.object().id()
-                && requests.executor().sharesClusterWith(queue.requests.executor());
+                && requests.executor()
+                        .client()
+                        .sharesClusterWith(queue.requests.executor().client());
     }
 
     @Override
@@ -210,6 +211,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
 
     private List<E> copy() {
         return requests.executor()
+                .reads()
                 .read(new PagedRead<>(
                         requests.page(0, PAGE_ROWS, items -> items),
                         first -> first.getNext() == 0,
@@ -254,7 +256,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
 
     @Override
     public CompletableFuture<Boolean> removeAsync(E item) {
-        return requests.executor().supplyAsync(() -> remove(item));
+        return requests.executor().callbacks().supplyAsync(() -> remove(item));
     }
 
     @Override
@@ -264,26 +266,10 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
 
     // ---- waits ---------------------------------------------------------------------------------------
 
-    /**
-     * Waits for the outcome of a command, even after an interrupt, because the caller must get the items that the
-     * cluster has taken from the queue.
-     */
-    <T extends @Nullable Object> T await(WaitCommand<T> wait) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        try {
-            return requests.executor().awaitOutcome(wait);
-        } catch (CancellationException e) {
-            Thread.interrupted(); // clear the status, because the exception reports the interrupt
-            throw new InterruptedException();
-        }
-    }
-
-    /** Waits like {@link #await} for items that are taken from the queue. */
+    /** Waits for items that are taken from the queue. */
     <T extends @Nullable Object> T take(WaitCommand<T> wait) throws InterruptedException {
         undecoded.throwKept();
-        return await(wait);
+        return requests.executor().await(wait);
     }
 
     /** Waits like {@link #take(WaitCommand)}, without blocking. */
@@ -293,7 +279,7 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
         } catch (DecodingException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return requests.executor().awaitOutcomeAsync(wait);
+        return requests.executor().awaitAsync(wait);
     }
 
     WaitCommand<TakenItems<E>> batch(int max, long timeoutNanos) {

@@ -6,6 +6,7 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
@@ -34,12 +35,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the commands and queries of a queue.
- *
- * <p>The client does not cancel waits by itself, because it could then lose an item or put it twice. The cluster ends
- * them after their timeout, or when the client asks for it.
- */
+/** Creates the commands and queries of a queue. */
 record QueueRequests(ObjectRef object, CommandExecutor executor) {
 
     QueueRequests with(CommandExecutor other) {
@@ -48,22 +44,19 @@ record QueueRequests(ObjectRef object, CommandExecutor executor) {
 
     /** Puts all values if there is room in time. The result is false after a timeout. */
     WaitCommand<Boolean> offer(List<Value> values, long timeoutNanos) {
-        return put(values, timeoutNanos, true, false);
+        QueuePut.Builder put = QueuePut.newBuilder()
+                .addAllValues(values)
+                .setOwnerTag(Thread.currentThread().getId());
+        return WaitCommand.of(
+                WaitPolicy.ITEM,
+                timeoutNanos,
+                put::setTimeoutNanos,
+                () -> command(QueueCommand.newBuilder().setPut(put)));
     }
 
     /** Puts all values. The wait has no time limit. */
     WaitCommand<@Nullable Void> put(List<Value> values) {
-        return put(values, WaitCommand.UNBOUNDED, null, null);
-    }
-
-    private <T extends @Nullable Object> WaitCommand<T> put(List<Value> values, long timeoutNanos, T done, T timedOut) {
-        QueuePut.Builder put = QueuePut.newBuilder()
-                .addAllValues(values)
-                .setOwnerTag(Thread.currentThread().getId());
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            put.setTimeoutNanos(timeoutNanos);
-        }
-        return wait(QueueCommand.newBuilder().setPut(put), timeoutNanos, timedOut, (items, session) -> done);
+        return offer(values, WaitCommand.UNBOUNDED).withoutResult();
     }
 
     /**
@@ -75,47 +68,26 @@ record QueueRequests(ObjectRef object, CommandExecutor executor) {
                 .setMax(max)
                 .setDeliver(deliver)
                 .setOwnerTag(Thread.currentThread().getId());
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            get.setTimeoutNanos(timeoutNanos);
-        }
-        return wait(QueueCommand.newBuilder().setGet(get), timeoutNanos, none, reader);
-    }
-
-    private <T extends @Nullable Object> WaitCommand<T> wait(
-            QueueCommand.Builder command,
-            long timeoutNanos,
-            T timedOut,
-            BiFunction<List<QueueItem>, Session, T> reader) {
-        return new WaitCommand<>(
-                command(command),
-                timeoutNanos == 0 ? 0 : WaitCommand.UNBOUNDED,
-                timedOut,
-                (reply, session) -> reader.apply(reply.getQueue().getItems().getItemsList(), session),
-                ignored -> {});
+        return WaitCommand.of(
+                        WaitPolicy.ITEM,
+                        timeoutNanos,
+                        get::setTimeoutNanos,
+                        () -> command(QueueCommand.newBuilder().setGet(get)))
+                .reading(
+                        none,
+                        (reply, session) ->
+                                reader.apply(reply.getQueue().getItems().getItemsList(), session));
     }
 
     /** Waits until all items are processed. The result is false after a timeout. */
     WaitCommand<Boolean> join(long timeoutNanos) {
-        return join(timeoutNanos, true, false);
-    }
-
-    /** Waits until all items are processed. The wait has no time limit. */
-    WaitCommand<@Nullable Void> join() {
-        return join(WaitCommand.UNBOUNDED, null, null);
-    }
-
-    private <T extends @Nullable Object> WaitCommand<T> join(long timeoutNanos, T done, T timedOut) {
         QueueJoin.Builder join =
                 QueueJoin.newBuilder().setOwnerTag(Thread.currentThread().getId());
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            join.setTimeoutNanos(timeoutNanos);
-        }
-        return new WaitCommand<>(
-                command(QueueCommand.newBuilder().setJoin(join)),
-                timeoutNanos == 0 ? 0 : WaitCommand.UNBOUNDED,
-                timedOut,
-                (reply, session) -> done,
-                ignored -> {});
+        return WaitCommand.of(
+                WaitPolicy.SIGNAL,
+                timeoutNanos,
+                join::setTimeoutNanos,
+                () -> command(QueueCommand.newBuilder().setJoin(join)));
     }
 
     TypedCommand<@Nullable Void> acknowledge(List<Long> ids) {

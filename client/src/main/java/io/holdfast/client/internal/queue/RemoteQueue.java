@@ -66,34 +66,34 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
 
     @Override
     public void put(E item) throws InterruptedException {
-        await(requests.put(bulk.single(item)));
+        requests.executor().await(requests.put(bulk.single(item)));
     }
 
     @Override
     public CompletableFuture<@Nullable Void> putAsync(E item) {
-        return requests.executor().awaitOutcomeAsync(requests.put(bulk.single(item)));
+        return requests.executor().awaitAsync(requests.put(bulk.single(item)));
     }
 
     @Override
     public boolean offer(E item, long time, TimeUnit unit) throws InterruptedException {
-        return await(requests.offer(bulk.single(item), Math.max(0, unit.toNanos(time))));
+        return requests.executor().await(requests.offer(bulk.single(item), Timeouts.nanos(time, unit)));
     }
 
     @Override
     public boolean offer(E item, Duration timeout) throws InterruptedException {
-        return await(requests.offer(bulk.single(item), Timeouts.nanos(timeout)));
+        return requests.executor().await(requests.offer(bulk.single(item), Timeouts.nanos(timeout)));
     }
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E item, Duration timeout) {
-        return requests.executor().awaitOutcomeAsync(requests.offer(bulk.single(item), Timeouts.nanos(timeout)));
+        return requests.executor().awaitAsync(requests.offer(bulk.single(item), Timeouts.nanos(timeout)));
     }
 
     @Override
     public void putAll(Collection<? extends E> items) throws InterruptedException {
         requireOther(items, "added");
         if (!items.isEmpty()) {
-            await(requests.put(bulk.forOne(items)));
+            requests.executor().await(requests.put(bulk.forOne(items)));
         }
     }
 
@@ -102,7 +102,7 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
         requireOther(items, "added");
         return items.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : requests.executor().awaitOutcomeAsync(requests.put(bulk.forOne(items)));
+                : requests.executor().awaitAsync(requests.put(bulk.forOne(items)));
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
 
     @Override
     public @Nullable E poll(long time, TimeUnit unit) throws InterruptedException {
-        return take(first(Math.max(0, unit.toNanos(time))));
+        return take(first(Timeouts.nanos(time, unit)));
     }
 
     @Override
@@ -166,33 +166,33 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
     @Override
     @SuppressWarnings("NullAway") // null only after a timeout
     public Delivery<E> receive() throws InterruptedException {
-        return await(delivery(WaitCommand.UNBOUNDED));
+        return requests.executor().await(delivery(WaitCommand.UNBOUNDED));
     }
 
     @Override
     @SuppressWarnings("NullAway") // null only after a timeout
     public CompletableFuture<Delivery<E>> receiveAsync() {
-        return requests.executor().awaitOutcomeAsync(delivery(WaitCommand.UNBOUNDED));
+        return requests.executor().awaitAsync(delivery(WaitCommand.UNBOUNDED));
     }
 
     @Override
     public @Nullable Delivery<E> receive(Duration timeout) throws InterruptedException {
-        return await(delivery(Timeouts.nanos(timeout)));
+        return requests.executor().await(delivery(Timeouts.nanos(timeout)));
     }
 
     @Override
     public CompletableFuture<@Nullable Delivery<E>> receiveAsync(Duration timeout) {
-        return requests.executor().awaitOutcomeAsync(delivery(Timeouts.nanos(timeout)));
+        return requests.executor().awaitAsync(delivery(Timeouts.nanos(timeout)));
     }
 
     @Override
     public List<Delivery<E>> receive(int max, Duration timeout) throws InterruptedException {
-        return await(deliveries(max, Timeouts.nanos(timeout)));
+        return requests.executor().await(deliveries(max, Timeouts.nanos(timeout)));
     }
 
     @Override
     public CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration timeout) {
-        return requests.executor().awaitOutcomeAsync(deliveries(max, Timeouts.nanos(timeout)));
+        return requests.executor().awaitAsync(deliveries(max, Timeouts.nanos(timeout)));
     }
 
     private WaitCommand<@Nullable Delivery<E>> delivery(long timeoutNanos) {
@@ -230,7 +230,7 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
     @Override
     public CompletableFuture<@Nullable Void> ackAllAsync(Collection<Delivery<E>> deliveries) {
         List<Delivery<E>> all = List.copyOf(deliveries);
-        return requests.executor().runAsync(() -> ackAll(all));
+        return requests.executor().callbacks().runAsync(() -> ackAll(all));
     }
 
     // ---- processed items -----------------------------------------------------------------------------
@@ -247,17 +247,18 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
 
     @Override
     public void join() throws InterruptedException {
-        requests.executor().observe(requests.join());
+        requests.executor().await(requests.join(WaitCommand.UNBOUNDED));
     }
 
     @Override
     public boolean join(Duration timeout) throws InterruptedException {
-        return requests.executor().observe(requests.join(Timeouts.nanos(timeout)));
+        return requests.executor().await(requests.join(Timeouts.nanos(timeout)));
     }
 
     @Override
     public CompletableFuture<@Nullable Void> joinAsync() {
-        return requests.executor().awaitAsync(requests.join());
+        return requests.executor()
+                .awaitAsync(requests.join(WaitCommand.UNBOUNDED).withoutResult());
     }
 
     @Override

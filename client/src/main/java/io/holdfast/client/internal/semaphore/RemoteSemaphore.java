@@ -29,7 +29,7 @@ public final class RemoteSemaphore extends RemoteObject<SemaphoreInfo> implement
         super(object, executor, SemaphoreKind.KIND);
         this.options = options;
         this.requests = new SemaphoreRequests(
-                object, options.owned(), executor, executor.clientState(HeldPermits.class, HeldPermits::new));
+                object, options.owned(), executor, executor.client().state(HeldPermits.class, HeldPermits::new));
     }
 
     /**
@@ -74,7 +74,7 @@ public final class RemoteSemaphore extends RemoteObject<SemaphoreInfo> implement
 
     @Override
     public boolean tryAcquire(int permits, long time, TimeUnit unit) throws InterruptedException {
-        return executor.await(requests.tryAcquire(permits, Math.max(0, unit.toNanos(time))));
+        return executor.await(requests.tryAcquire(permits, Timeouts.nanos(time, unit)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.SemaphoreAcquire;
@@ -15,7 +16,6 @@ import io.holdfast.protocol.v1.SemaphoreCommand;
 import io.holdfast.protocol.v1.SemaphoreDrain;
 import io.holdfast.protocol.v1.SemaphoreRelease;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the commands of a semaphore, and records what this client holds. */
@@ -58,24 +58,22 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
         SemaphoreAcquire.Builder acquire = SemaphoreAcquire.newBuilder()
                 .setPermits(checked(permits))
                 .setOwnerTag(Thread.currentThread().getId());
-        if (timeoutNanos != WaitCommand.UNBOUNDED) {
-            acquire.setTimeoutNanos(timeoutNanos);
-        }
-        AtomicReference<@Nullable Session> grantedIn = new AtomicReference<>();
-        return new WaitCommand<>(
-                command(SemaphoreCommand.newBuilder().setAcquire(acquire)),
-                timeoutNanos,
-                timedOut,
-                (reply, session) -> {
-                    grantedIn.set(session);
-                    if (asked == null) {
-                        took(session, permits);
-                    } else {
-                        held.took(asked, object.id(), session, permits, reply.getRevision());
-                    }
-                    return granted;
-                },
-                unwanted -> giveBack(grantedIn.get(), permits));
+        return WaitCommand.of(
+                        WaitPolicy.GRANT,
+                        timeoutNanos,
+                        acquire::setTimeoutNanos,
+                        () -> command(SemaphoreCommand.newBuilder().setAcquire(acquire)))
+                .reading(
+                        timedOut,
+                        (reply, session) -> {
+                            if (asked == null) {
+                                took(session, permits);
+                            } else {
+                                held.took(asked, object.id(), session, permits, reply.getRevision());
+                            }
+                            return granted;
+                        },
+                        (unwanted, session) -> giveBack(session, permits));
     }
 
     private void took(Session session, long permits) {
@@ -85,8 +83,8 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
     }
 
     /** Returns permits that nobody waits for any more. */
-    private void giveBack(@Nullable Session grantedIn, int permits) {
-        if (grantedIn == null || permits == 0) {
+    private void giveBack(Session grantedIn, int permits) {
+        if (permits == 0) {
             return; // nothing was granted
         }
         if (owned) {
@@ -166,18 +164,17 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
     }
 
     WaitCommand<Integer> drain() {
-        AtomicReference<@Nullable Session> grantedIn = new AtomicReference<>();
-        return new WaitCommand<>(
-                command(SemaphoreCommand.newBuilder().setDrain(SemaphoreDrain.getDefaultInstance())),
-                0,
-                0,
-                (reply, session) -> {
-                    int drained = (int) reply.getSemaphore().getDrained().getPermits();
-                    grantedIn.set(session);
-                    took(session, drained);
-                    return drained;
-                },
-                drained -> giveBack(grantedIn.get(), drained));
+        SemaphoreCommand.Builder drain = SemaphoreCommand.newBuilder().setDrain(SemaphoreDrain.getDefaultInstance());
+        return WaitCommand.of(WaitPolicy.GRANT, 0, never -> {}, () -> command(drain))
+                .reading(
+                        0,
+                        (reply, session) -> {
+                            int drained =
+                                    (int) reply.getSemaphore().getDrained().getPermits();
+                            took(session, drained);
+                            return drained;
+                        },
+                        (drained, session) -> giveBack(session, drained));
     }
 
     private TypedCommand<@Nullable Void> releaseCommand(long permits) {

@@ -5,7 +5,7 @@ import io.holdfast.client.errors.HoldfastException;
 
 /**
  * Signals that a cursor was lost with its connection, so that the read must start again. {@code
- * CommandExecutor.inOneInstant} handles it.
+ * PagedReads.inOneInstant} handles it.
  */
 public final class CursorLostException extends HoldfastException {
     private static final long serialVersionUID = 1L;

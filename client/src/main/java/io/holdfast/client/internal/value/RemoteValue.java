@@ -139,7 +139,7 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
 
     @Override
     public CompletableFuture<T> updateAsync(UnaryOperator<T> function) {
-        return executor.supplyAsync(() -> update(function));
+        return executor.callbacks().supplyAsync(() -> update(function));
     }
 
     @Override
