@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -11,6 +12,7 @@ import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.StoreException;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -184,6 +186,11 @@ public final class ApplyContext {
     /** Returns the rows of the state, with the changes that the entry has made so far. */
     public Rows rows() {
         return rows;
+    }
+
+    /** Replaces the head row of an object ({@link TypedMachine}). */
+    public <R extends MessageLite> void write(Table<R> table, ObjectId object, R row) {
+        rows.update(table, table.key(object.value()), row);
     }
 
     /** Returns a context for queries, which read the changes that the entry has made so far. */

@@ -17,6 +17,7 @@ import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,13 +102,20 @@ public final class WaiterQueues {
     }
 
     /**
-     * Parks the current command at the end of the queue.
+     * Parks the current command at the end of the queue, unless its timeout is zero or it {@linkplain #refusal may not
+     * wait}. Returns its outcome.
      *
-     * @param timeoutNanos null to wait without a timeout
-     * @return the queue with the command, for the row of the object
+     * @param row with the owner's tag, and with the fields that the kind needs
+     * @param parked receives the queue with the command, for the row of the object
      */
-    public WaitQueue park(ObjectId object, WaitQueue queue, long tag, @Nullable Long timeoutNanos) {
-        return park(object, queue, WaiterRow.newBuilder().setTag(tag), timeoutNanos);
+    public CommandOutcome await(
+            ObjectId object, WaitQueue queue, WaiterRow.Builder row, Timeout timeout, Consumer<WaitQueue> parked) {
+        CommandOutcome instead = timeout.isZero() ? CommandOutcome.timedOut() : refusal(queue);
+        if (instead != null) {
+            return instead;
+        }
+        parked.accept(park(object, queue, row, timeout.isGiven() ? (Long) timeout.nanos() : null));
+        return CommandOutcome.parked();
     }
 
     /**

@@ -112,8 +112,8 @@ final class BugsOfDeferredWork {
                         "if (unfinished) {"),
                 notBounded(
                         "woken waiters of an event are completed",
-                        "core/Broadcast.java",
-                        "isWoken(next) && !context.mayContinue()",
+                        "core/BroadcastMachine.java",
+                        "isWoken(row, next) && !context.mayContinue()",
                         "false"),
                 notBounded(
                         "permits are granted",
@@ -193,8 +193,8 @@ final class BugsOfDeferredWork {
                 SeededBug.of(
                         "a woken waiter times out",
                         Set.of(Invariant.TIMERS, Invariant.SEMANTICS),
-                        "core/Broadcast.java",
-                        "isWoken(waiter) && end != Waiter.End.SESSION_ENDED",
+                        "core/BroadcastMachine.java",
+                        "isWoken(row, waiter) && end != Waiter.End.SESSION_ENDED",
                         "false"),
                 SeededBug.of(
                         "a waiter that leaves a barrier breaks it",

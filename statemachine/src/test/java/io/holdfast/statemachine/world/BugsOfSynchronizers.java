@@ -66,7 +66,7 @@ final class BugsOfSynchronizers {
                 SeededBug.of(
                         "a set command wakes only the first waiter",
                         Invariant.NO_LOST_WAKE_UP,
-                        "core/Broadcast.java",
+                        "core/BroadcastMachine.java",
                         "next = context.waiters().first(object, rest); if",
                         "next = null; if"),
                 SeededBug.of(
