@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the names of classes, and that a single class names the kinds of objects. */
+/** Checks the names of classes, and that the server has no rules for the kinds of objects. */
 class ArchitectureTest {
     /** The production classes of this module. */
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -25,13 +25,13 @@ class ArchitectureTest {
 
     /** Rules about operations belong to the options in the protobuf files, or to the state machine. */
     @Test
-    void kindsOfObjects_areNamedInOneClass() {
+    void kindsOfObjects_areNamedOnlyByTheAuditOfForcedReleases() {
         Set<String> messages = messagesOfKinds();
         assertThat(messages).contains("io.holdfast.protocol.v1.DictCommand", "io.holdfast.protocol.v1.LockAcquire");
 
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.gateway\\.log\\.Operations(\\$.*)?")
+                .haveNameNotMatching(".*\\.RemovalAudit(\\$.*)?")
                 .should()
                 .dependOnClassesThat(
                         DescribedPredicate.describe("are messages of one kind", used -> messages.contains(outer(used))))

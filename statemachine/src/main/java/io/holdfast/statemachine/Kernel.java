@@ -38,9 +38,8 @@ public final class Kernel implements AutoCloseable {
     /** Continues from the state in the store. */
     public Kernel(Store store) {
         this.store = store;
-        Kinds kinds = new Kinds();
-        this.applier = new EntryApplier(store, kinds);
-        this.queries = new QueryHandler(kinds, applier::policy);
+        this.applier = new EntryApplier(store, Kinds.ALL);
+        this.queries = new QueryHandler(Kinds.ALL, applier::policy);
     }
 
     /** Returns the index of the last applied entry; 0 if there is none. */

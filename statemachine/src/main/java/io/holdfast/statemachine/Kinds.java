@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import static io.holdfast.statemachine.access.Call.ResultSize.SMALL;
+import static io.holdfast.statemachine.access.Call.ResultSize.VARIABLE;
+
+import com.google.protobuf.Internal.EnumLite;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.access.Call;
+import io.holdfast.statemachine.access.Call.ResultSize;
 import io.holdfast.statemachine.array.ArrayMachine;
 import io.holdfast.statemachine.barrier.BarrierMachine;
 import io.holdfast.statemachine.core.ApplyContext;
@@ -25,12 +32,17 @@ import io.holdfast.statemachine.namespace.NamespaceMachine;
 import io.holdfast.statemachine.queue.QueueMachine;
 import io.holdfast.statemachine.semaphore.SemaphoreMachine;
 import io.holdfast.statemachine.value.ValueMachine;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Registers every kind of object. Each switch has a case per kind and no default, so that the compiler asks for a new
  * kind here. Everything else about a kind is in its package, behind its machine.
  */
 public final class Kinds implements KindRegistry {
+    /** The registry. It has no state, so any thread may use it. */
+    public static final Kinds ALL = new Kinds();
+
     private final LockMachine lock = new LockMachine();
     private final ConditionMachine condition = new ConditionMachine();
     private final SemaphoreMachine semaphore = new SemaphoreMachine();
@@ -84,42 +96,156 @@ public final class Kinds implements KindRegistry {
     }
 
     @Override
-    public CommandOutcome apply(ApplyContext context, Command command) {
-        return switch (command.getOperationCase()) {
-            case OPEN -> context.objects().open(command.getOpen());
-            case DELETE -> context.objects().delete(command.getDelete().getName());
-            case CREATE -> context.objects().create(command.getCreate());
-            case DROP -> context.objects().drop(new ObjectId(command.getDrop().getObject()));
-            case CANCEL -> context.waiters().cancel(command.getCancel().getSequence());
-            case REFUSED -> new CommandOutcome.Refused(command.getRefused());
-            case LOCK -> lock.apply(context, command.getLock());
-            case CONDITION -> condition.apply(context, command.getCondition());
-            case SEMAPHORE -> semaphore.apply(context, command.getSemaphore());
-            case BARRIER -> barrier.apply(context, command.getBarrier());
-            case EVENT -> event.apply(context, command.getEvent());
-            case LATCH -> latch.apply(context, command.getLatch());
-            case QUEUE -> queue.apply(context, command.getQueue());
-            case VALUE -> value.apply(context, command.getValue());
-            case DICT -> dict.apply(context, command.getDict());
-            case LIST -> list.apply(context, command.getList());
-            case NAMESPACE -> namespace.apply(context, command.getNamespace());
-            case ARRAY -> array.apply(context, command.getArray());
-            case OPERATION_NOT_SET -> CommandOutcome.unsupported();
+    public Call<ApplyContext, CommandOutcome> describe(Command command) {
+        return switch (command.getOperationCase()) { // long, because it is the one list of all commands
+            case OPEN ->
+                creation(
+                        command.getOpen().getParameters(),
+                        context -> context.objects().open(command.getOpen()));
+            case CREATE ->
+                creation(
+                        command.getCreate().getParameters(),
+                        context -> context.objects().create(command.getCreate()));
+            case DELETE ->
+                general(context -> context.objects().delete(command.getDelete().getName()));
+            case DROP ->
+                general(context -> context.objects()
+                                .drop(new ObjectId(command.getDrop().getObject())))
+                        .givingBackIf(true);
+            case CANCEL ->
+                general(context -> context.waiters().cancel(command.getCancel().getSequence()))
+                        .givingBackIf(true);
+            case REFUSED -> general(context -> new CommandOutcome.Refused(command.getRefused()));
+            case OPERATION_NOT_SET -> general(context -> CommandOutcome.unsupported());
+            case LOCK -> {
+                var it = command.getLock();
+                Right right = it.hasForceRelease() ? Right.RIGHT_MANAGE : Right.RIGHT_WRITE;
+                yield command(it.getOperationCase(), it.getObject(), right, SMALL, context -> lock.apply(context, it))
+                        .givingBackIf(it.hasRelease());
+            }
+            case CONDITION -> {
+                var it = command.getCondition();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> condition.apply(context, it));
+            }
+            case SEMAPHORE -> {
+                var it = command.getSemaphore();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> semaphore.apply(context, it))
+                        .givingBackIf(it.hasRelease());
+            }
+            case BARRIER -> {
+                var it = command.getBarrier();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> barrier.apply(context, it))
+                        .givingBackIf(it.hasActionDone());
+            }
+            case EVENT -> {
+                var it = command.getEvent();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> event.apply(context, it));
+            }
+            case LATCH -> {
+                var it = command.getLatch();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> latch.apply(context, it));
+            }
+            case QUEUE -> {
+                var it = command.getQueue();
+                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> queue.apply(context, it))
+                        .givingBackIf(it.hasAck() || it.hasNack());
+            }
+            case VALUE -> {
+                var it = command.getValue();
+                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> value.apply(context, it));
+            }
+            case DICT -> {
+                var it = command.getDict();
+                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> dict.apply(context, it));
+            }
+            case LIST -> {
+                var it = command.getList();
+                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> list.apply(context, it));
+            }
+            case NAMESPACE -> {
+                var it = command.getNamespace();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> namespace.apply(context, it));
+            }
+            case ARRAY -> {
+                var it = command.getArray();
+                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> array.apply(context, it));
+            }
         };
     }
 
-    /** Answers a query for one object; a query of another type is not supported. */
-    Answer.Builder answer(ReadContext context, Query query) {
+    /** Describes a query. Its machine answers only queries for one kind; {@link QueryHandler} answers the others. */
+    public Call<ReadContext, Answer.Builder> describe(Query query) {
         return switch (query.getQuestionCase()) {
-            case EVENT -> event.answer(context, query.getEvent());
-            case LATCH -> latch.answer(context, query.getLatch());
-            case QUEUE -> queue.answer(context, query.getQueue());
-            case VALUE -> value.answer(context, query.getValue());
-            case DICT -> dict.answer(context, query.getDict());
-            case LIST -> list.answer(context, query.getList());
-            case NAMESPACE -> namespace.answer(context, query.getNamespace());
-            case ARRAY -> array.answer(context, query.getArray());
-            case INSPECT, NAMES, OPEN_CURSOR, CLOSE_CURSOR, QUESTION_NOT_SET -> QueryRefusals.unsupported();
+            case INSPECT, NAMES, QUESTION_NOT_SET -> generalQuery(VARIABLE);
+            case OPEN_CURSOR, CLOSE_CURSOR -> generalQuery(SMALL);
+            case EVENT -> {
+                var it = query.getEvent();
+                yield read(it.getQuestionCase(), it.getObject(), SMALL, context -> event.answer(context, it));
+            }
+            case LATCH -> {
+                var it = query.getLatch();
+                yield read(it.getQuestionCase(), it.getObject(), SMALL, context -> latch.answer(context, it));
+            }
+            case QUEUE -> {
+                var it = query.getQueue();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> queue.answer(context, it));
+            }
+            case VALUE -> {
+                var it = query.getValue();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> value.answer(context, it));
+            }
+            case DICT -> {
+                var it = query.getDict();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> dict.answer(context, it));
+            }
+            case LIST -> {
+                var it = query.getList();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> list.answer(context, it));
+            }
+            case NAMESPACE -> {
+                var it = query.getNamespace();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> namespace.answer(context, it));
+            }
+            case ARRAY -> {
+                var it = query.getArray();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> array.answer(context, it));
+            }
         };
+    }
+
+    /** Describes a command that may create an object. It uses the object that the new one changes, if there is one. */
+    private Call<ApplyContext, CommandOutcome> creation(
+            Parameters parameters, Function<ApplyContext, CommandOutcome> machine) {
+        long partner = parameters.hasCondition()
+                ? parameters.getCondition().getLock()
+                : parameters.getQueue().getDeadLetter();
+        return Call.of(0, partner, Right.RIGHT_WRITE, SMALL, machine);
+    }
+
+    private static Call<ApplyContext, CommandOutcome> general(Function<ApplyContext, CommandOutcome> machine) {
+        return new Call<>(0, List.of(), SMALL, false, machine);
+    }
+
+    private static Call<ApplyContext, CommandOutcome> write(
+            EnumLite operation, long object, ResultSize size, Function<ApplyContext, CommandOutcome> machine) {
+        return command(operation, object, Right.RIGHT_WRITE, size, machine);
+    }
+
+    private static Call<ApplyContext, CommandOutcome> command(
+            EnumLite operation,
+            long object,
+            Right right,
+            ResultSize size,
+            Function<ApplyContext, CommandOutcome> machine) {
+        return Call.of(operation.getNumber(), object, right, size, machine);
+    }
+
+    private static Call<ReadContext, Answer.Builder> generalQuery(ResultSize size) {
+        return new Call<>(0, List.of(), size, false, context -> QueryRefusals.unsupported());
+    }
+
+    private static Call<ReadContext, Answer.Builder> read(
+            EnumLite question, long object, ResultSize size, Function<ReadContext, Answer.Builder> machine) {
+        return Call.of(question.getNumber(), object, Right.RIGHT_READ, size, machine);
     }
 }

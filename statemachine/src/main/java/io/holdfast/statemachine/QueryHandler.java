@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.Policy;
@@ -50,7 +51,8 @@ final class QueryHandler {
     /** Answers the query from the state of the context. */
     Answer answer(ReadContext context, Query query, Caller caller) {
         QueryCheck check = new QueryCheck(new ObjectRights(policy.get(), context.view(), caller));
-        Refusal denied = check.refusal(query);
+        Call<ReadContext, Answer.Builder> call = kinds.describe(query);
+        Refusal denied = check.refusal(query, call);
         if (denied != null) {
             return Answer.newBuilder()
                     .setRevision(context.revision())
@@ -64,7 +66,7 @@ final class QueryHandler {
                 QueryRefusals.refused(
                         RefusalCode.INVALID_ARGUMENT,
                         "This query opens or closes a cursor. It is only valid on the stream of a session.");
-            default -> kinds.answer(context, query);
+            default -> call.machine().apply(context);
         };
         return answer.setRevision(context.revision()).build();
     }

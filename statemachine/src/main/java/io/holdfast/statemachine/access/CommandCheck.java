@@ -4,7 +4,6 @@ package io.holdfast.statemachine.access;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.OpenObject;
-import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
@@ -15,20 +14,24 @@ import org.jspecify.annotations.Nullable;
 /** Checks that a caller has the rights for a command. */
 public record CommandCheck(ObjectRights rights) {
     /** Returns why the caller may not send the command; null if it may. */
-    public @Nullable Refusal refusal(Command command) {
+    public @Nullable Refusal refusal(Command command, Call<?, ?> call) {
         Refusal byName = nameRefusal(rights.policy(), user(), command);
         if (byName != null) {
             return byName;
         }
         if (command.hasOpen()) {
-            return openRefusal(command.getOpen());
+            return openRefusal(command.getOpen(), call);
         }
         if (command.hasCreate()) {
-            return partnerRefusal(command.getCreate().getParameters());
+            return partnerRefusal(call);
         }
-        Requirement needed = Requirement.of(command);
-        Refusal refusal = needed.object() == 0 ? null : rights.refusal(needed.right(), needed.object());
-        return refusal != null && needed.mayGiveBack() && givesBack(command, needed.object()) ? null : refusal;
+        for (Call.Use use : call.uses()) {
+            Refusal refusal = rights.refusal(use.right(), use.object());
+            if (refusal != null && !(call.mayGiveBack() && givesBack(command, use.object()))) {
+                return refusal;
+            }
+        }
+        return null;
     }
 
     /** Returns why a user may not open, create or delete, as far as the policy alone decides; null otherwise. */
@@ -50,22 +53,23 @@ public record CommandCheck(ObjectRights rights) {
         return null;
     }
 
-    private @Nullable Refusal openRefusal(OpenObject open) {
+    private @Nullable Refusal openRefusal(OpenObject open, Call<?, ?> call) {
         if (rights.view().get(Tables.NAMES, Tables.NAMES.key(open.getName())) != null) {
             return null;
         }
         return rights.policy().allows(user(), Right.RIGHT_CREATE, open.getName())
-                ? partnerRefusal(open.getParameters())
+                ? partnerRefusal(call)
                 : rights.policy().denial(user(), Right.RIGHT_CREATE, quoted(open.getName()));
     }
 
-    private @Nullable Refusal partnerRefusal(Parameters parameters) {
-        long partner = Requirement.partnerOf(parameters);
-        if (partner == 0) {
-            return null;
+    /** Checks the objects that a new object changes and refers to. */
+    private @Nullable Refusal partnerRefusal(Call<?, ?> call) {
+        Refusal refusal = null;
+        for (Call.Use partner : call.uses()) {
+            refusal = refusal != null ? refusal : rights.refusal(partner.right(), partner.object());
+            refusal = refusal != null ? refusal : rights.referenceRefusal(partner.object());
         }
-        Refusal refusal = rights.refusal(Right.RIGHT_WRITE, partner);
-        return refusal != null ? refusal : rights.referenceRefusal(partner);
+        return refusal;
     }
 
     /** Returns whether the session holds something of the object, and releases no more than that. */

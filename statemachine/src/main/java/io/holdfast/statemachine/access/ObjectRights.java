@@ -141,7 +141,7 @@ public record ObjectRights(Policy policy, View view, Caller caller) {
         }
         // A wait for a condition acquires its lock.
         boolean usesLock = right == Right.RIGHT_WRITE && row.getParameters().hasCondition();
-        return usesLock ? refusal(right, Requirement.partnerOf(row.getParameters())) : null;
+        return usesLock ? refusal(right, row.getParameters().getCondition().getLock()) : null;
     }
 
     /** Returns why the caller may not store a reference to an object; null if it may. */

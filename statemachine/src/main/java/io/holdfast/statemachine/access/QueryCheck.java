@@ -22,15 +22,20 @@ public record QueryCheck(ObjectRights rights) {
     public record NameRange(Key from, Key to) {}
 
     /** Returns why the caller may not send the query; null if it may. */
-    public @Nullable Refusal refusal(Query query) {
+    public @Nullable Refusal refusal(Query query, Call<?, ?> call) {
         if (rights.policy().isAdmin(rights.caller().user())) {
             return null;
         }
         if (query.hasInspect()) {
             return inspectRefusal(query.getInspect());
         }
-        Requirement needed = Requirement.of(query);
-        return needed.object() == 0 ? null : rights.refusal(needed.right(), needed.object());
+        for (Call.Use use : call.uses()) {
+            Refusal refusal = rights.refusal(use.right(), use.object());
+            if (refusal != null) {
+                return refusal;
+            }
+        }
+        return null;
     }
 
     private @Nullable Refusal inspectRefusal(InspectQuery query) {

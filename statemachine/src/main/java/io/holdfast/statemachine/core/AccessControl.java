@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.CommandCheck;
 import io.holdfast.statemachine.access.CommandSharer;
@@ -17,7 +18,6 @@ import io.holdfast.statemachine.access.DeadLetterSharer;
 import io.holdfast.statemachine.access.InvalidChangeException;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.Policy;
-import io.holdfast.statemachine.access.Requirement;
 import io.holdfast.statemachine.access.RulesEditor;
 import io.holdfast.statemachine.access.Sharer;
 import io.holdfast.statemachine.rows.Basis;
@@ -82,15 +82,13 @@ public final class AccessControl {
 
     /** Begins a command at its revision. Returns why the caller may not send it; null if it may. */
     @Nullable
-    CommandOutcome begin(Caller from, Command command) {
+    CommandOutcome begin(Caller from, Command command, Call<?, ?> call) {
         caller = from;
         if (context.version() >= ClusterVersions.ACCESS_CONTROL) {
-            container = command.hasOpen() || command.hasCreate()
-                    ? context.revision()
-                    : Requirement.of(command).object();
+            container = command.hasOpen() || command.hasCreate() ? context.revision() : call.firstObject();
         }
         sharer = recordsBases() ? new CommandSharer(rights(from), command, container) : Sharer.UNCONDITIONAL;
-        Refusal refusal = policy.isEnabled() ? new CommandCheck(rights(from)).refusal(command) : null;
+        Refusal refusal = policy.isEnabled() ? new CommandCheck(rights(from)).refusal(command, call) : null;
         return refusal == null ? null : new CommandOutcome.Refused(refusal);
     }
 

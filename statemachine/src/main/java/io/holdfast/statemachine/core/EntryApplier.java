@@ -14,6 +14,7 @@ import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.SessionEnded;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.ExpireSessions;
@@ -249,12 +250,13 @@ public final class EntryApplier {
     /** Checks the rights and the guards of a command, and applies it. */
     private CommandOutcome run(Caller caller, Command command) {
         try {
-            CommandOutcome denied = context.access().begin(caller, command);
+            Call<ApplyContext, CommandOutcome> call = context.kinds().describe(command);
+            CommandOutcome denied = context.access().begin(caller, command, call);
             if (denied != null) {
                 return denied;
             }
             CommandOutcome refusal = context.guards().refusal(command.getGuardsList());
-            return refusal != null ? refusal : context.kinds().apply(context, command);
+            return refusal != null ? refusal : call.machine().apply(context);
         } finally {
             context.access().end();
         }

@@ -4,6 +4,7 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.statemachine.access.Call;
 
 /** Access to the machines of all kinds. The state machine registers them in one place, above this package. */
 public interface KindRegistry {
@@ -15,6 +16,6 @@ public interface KindRegistry {
      */
     Kind kindOf(Parameters parameters);
 
-    /** Applies a command of the session of this context. */
-    CommandOutcome apply(ApplyContext context, Command command);
+    /** Describes a command. Its machine applies it for the session of the context. */
+    Call<ApplyContext, CommandOutcome> describe(Command command);
 }

@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -21,6 +22,7 @@ import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.rows.EventRow;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests a command whose rules write to a table of version 2. */
@@ -63,7 +65,11 @@ class TableVersionTest implements KindRegistry {
     }
 
     @Override
-    public CommandOutcome apply(ApplyContext context, Command command) {
+    public Call<ApplyContext, CommandOutcome> describe(Command command) {
+        return new Call<>(0, List.of(), Call.ResultSize.SMALL, false, TableVersionTest::writeBothTables);
+    }
+
+    private static CommandOutcome writeBothTables(ApplyContext context) {
         context.rows().upsert(Tables.EVENTS, Tables.EVENTS.key(1), EventRow.getDefaultInstance());
         context.rows().upsert(LATER, LATER.key(1), EventRow.getDefaultInstance());
         return CommandOutcome.acknowledged();

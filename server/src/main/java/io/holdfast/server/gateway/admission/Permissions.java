@@ -11,10 +11,10 @@ import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.gateway.log.Leadership;
-import io.holdfast.server.gateway.log.Operations;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.CommandCheck;
 import io.holdfast.statemachine.access.Policy;
-import io.holdfast.statemachine.access.Requirement;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -54,18 +54,20 @@ public final class Permissions {
     }
 
     /** Returns why the user may not send the command; null if it may, or if that is not known yet. */
-    public @Nullable Refusal refusal(long user, Command command) {
+    public @Nullable Refusal refusal(long user, Command command, Call<?, ?> call) {
         Policy policy = policy();
         if (!policy.isEnabled()) {
             return null;
         }
-        Requirement needed = Requirement.of(command);
-        return needed.object() == 0 ? CommandCheck.nameRefusal(policy, user, command) : refusal(policy, user, needed);
+        // Only the state machine knows whether an open creates its object, and whether a session holds something.
+        return call.uses().isEmpty() || command.hasOpen() || command.hasCreate() || call.mayGiveBack()
+                ? CommandCheck.nameRefusal(policy, user, command)
+                : refusal(policy, user, call.uses());
     }
 
     /** Notes an admitted command for the audit log; returns null if the log does not record such a command. */
     public RemovalAudit.@Nullable Removal beginRemoval(Login login, Command command) {
-        OptionalLong forced = Operations.forcedLock(command);
+        OptionalLong forced = RemovalAudit.forcedLock(command);
         if (!(command.hasDelete() || forced.isPresent()) || !policy().isEnabled()) {
             return null;
         }
@@ -80,14 +82,14 @@ public final class Permissions {
         removals.abandon();
     }
 
-    private @Nullable Refusal refusal(Policy policy, long user, Requirement needed) {
-        if (needed.mayGiveBack()) {
-            return null;
+    private @Nullable Refusal refusal(Policy policy, long user, List<Call.Use> uses) {
+        for (Call.Use use : uses) {
+            String name = name(use.object());
+            if (!name.isEmpty() && !policy.allows(user, use.right(), name)) {
+                return policy.denial(user, use.right(), "the object " + use.object());
+            }
         }
-        String name = name(needed.object());
-        return name.isEmpty() || policy.allows(user, needed.right(), name)
-                ? null
-                : policy.denial(user, needed.right(), "the object " + needed.object());
+        return null;
     }
 
     /** Returns the name of an object; empty if it is anonymous or not known. The first call reads one row. */

@@ -2,6 +2,7 @@
 package io.holdfast.server.gateway.admission;
 
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Result;
@@ -9,9 +10,9 @@ import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.gateway.log.GatewayRequest;
-import io.holdfast.server.gateway.log.Operations;
 import io.holdfast.server.gateway.log.OutcomeLookup;
 import io.holdfast.statemachine.core.ReadContext;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -62,8 +63,10 @@ public final class RemovalAudit {
                 record(AuditEvent.Outcome.ACCEPTED, detail);
             }
             // The release of a free lock has an effect too, if that lock was closed.
-            Operations.wasForcedLockHeld(reply)
-                    .ifPresent(held -> record(AuditEvent.Outcome.ACCEPTED, held ? detail : detail + " (not held)"));
+            if (reply.getLock().hasForced()) {
+                boolean wasHeld = reply.getLock().getForced().getWasHeld();
+                record(AuditEvent.Outcome.ACCEPTED, wasHeld ? detail : detail + " (not held)");
+            }
         }
 
         private void record(AuditEvent.Outcome outcome, String text) {
@@ -73,6 +76,13 @@ public final class RemovalAudit {
 
     RemovalAudit(AuditLog audit) {
         this.audit = audit;
+    }
+
+    /** Returns the lock whose release a command forces; empty for other commands. */
+    static OptionalLong forcedLock(Command command) {
+        return command.getLock().hasForceRelease()
+                ? OptionalLong.of(command.getLock().getObject())
+                : OptionalLong.empty();
     }
 
     /** Notes a command before it enters the log. */

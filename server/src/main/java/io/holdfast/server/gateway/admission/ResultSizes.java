@@ -4,7 +4,8 @@ package io.holdfast.server.gateway.admission;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
-import io.holdfast.server.gateway.log.Operations;
+import io.holdfast.statemachine.Kinds;
+import io.holdfast.statemachine.access.Call;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
@@ -90,19 +91,22 @@ public final class ResultSizes {
 
     private static int indexOf(Request request) {
         return switch (request.getRequestCase()) {
-            case COMMAND -> Operations.apply(request.getCommand(), SMALL, ResultSizes::indexOf);
+            case COMMAND ->
+                indexOf(request.getCommand().getOperationCase().getNumber(), Kinds.ALL.describe(request.getCommand()));
             case QUERY ->
-                Operations.apply(
-                        request.getQuery(),
-                        SMALL,
-                        (kind, operation, object) -> indexOf(FIRST_QUERY + kind, operation, object));
+                indexOf(
+                        FIRST_QUERY + request.getQuery().getQuestionCase().getNumber(),
+                        Kinds.ALL.describe(request.getQuery()));
             case RECALL -> RECALL;
             case ACKNOWLEDGE, REQUEST_NOT_SET -> SMALL;
         };
     }
 
-    private static int indexOf(int kind, int operation, long object) {
-        long mixed = ((object * 31 + kind) * 31 + operation) * 0x9E3779B97F4A7C15L;
+    private static int indexOf(int kind, Call<?, ?> call) {
+        if (call.resultSize() == Call.ResultSize.SMALL) {
+            return SMALL;
+        }
+        long mixed = ((call.firstObject() * 31 + kind) * 31 + call.operation()) * 0x9E3779B97F4A7C15L;
         return 1 + (int) (mixed >>> 40) % (ESTIMATES - 1);
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.holdfast.protocol.v1.OptionsProto;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.statemachine.Kinds;
 import java.util.BitSet;
 
 /**
@@ -20,7 +21,8 @@ public final class SlowQueries {
     private SlowQueries() {}
 
     public static boolean contains(Query query) {
-        return Operations.apply(query, 0, (kind, operation, object) -> SLOW.get(index(kind, operation)) ? 1 : 0) != 0;
+        return SLOW.get(index(
+                query.getQuestionCase().getNumber(), Kinds.ALL.describe(query).operation()));
     }
 
     private static BitSet readOptions() {

@@ -2,6 +2,7 @@
 package io.holdfast.server.gateway.log;
 
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.log.LogItem;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -73,7 +74,7 @@ public final class WorkEstimates {
     private static long key(LogItem item) {
         Command command = item.getCommand().getCommand();
         int kind = command.getOperationCase().getNumber() << 8;
-        int operation = Operations.apply(command, 0, (itsKind, itsOperation, object) -> itsOperation);
+        int operation = Kinds.ALL.describe(command).operation();
         long key = item.getCommand().getSession() << 24
                 ^ (long) (kind | operation) << 8
                 ^ item.getItemCase().getNumber();

@@ -17,7 +17,7 @@ import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.OutcomeLookup;
 import io.holdfast.server.gateway.log.WindowShare;
-import io.holdfast.statemachine.access.Requirement;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.AcknowledgeOutcomes;
 import io.holdfast.statemachine.log.LogItem;
@@ -107,7 +107,7 @@ final class RequestRouter implements RequestWindow.Target {
     /** Returns whether a request frees something, or only repeats a result, so that no rate may refuse it. */
     private static boolean isExempt(Request request) {
         return request.hasCommand()
-                ? Requirement.of(request.getCommand()).mayGiveBack()
+                ? Kinds.ALL.describe(request.getCommand()).mayGiveBack()
                 : !request.hasQuery() || request.getQuery().hasCloseCursor();
     }
 
@@ -115,7 +115,7 @@ final class RequestRouter implements RequestWindow.Target {
     private Command admit(Command command, @Nullable Refusal tooMany) {
         Refusal refusal = tooMany != null
                 ? tooMany
-                : permissions.refusal(stream.identity.caller().user(), command);
+                : permissions.refusal(stream.identity.caller().user(), command, Kinds.ALL.describe(command));
         return refusal == null ? admission.admit(command) : admission.refuse(command, refusal);
     }
 
