@@ -24,6 +24,9 @@ final class PackageLayers {
             Pattern.compile("^import (?:static )?(io\\.holdfast(?:\\.[a-z]\\w*)+)\\.[A-Z]", Pattern.MULTILINE);
     private static final Pattern DEPRECATED_TYPE = Pattern.compile("^@Deprecated$", Pattern.MULTILINE);
 
+    private static final Pattern COMMENT_OR_STRING =
+            Pattern.compile("/\\*.*?\\*/|//[^\n]*|\"(?:[^\"\\\\]|\\\\.)*+\"", Pattern.DOTALL);
+
     private final Map<String, Set<String>> imports = new TreeMap<>();
 
     private PackageLayers() {}
@@ -38,6 +41,19 @@ final class PackageLayers {
             if (path.startsWith(module + "/src/main/java/")
                     && !DEPRECATED_TYPE.matcher(source).find()) {
                 layers.add(source);
+            }
+        });
+        layers.imports.values().forEach(used -> used.retainAll(layers.imports.keySet()));
+        return layers;
+    }
+
+    /** Returns the same graph for the classes below a folder. A class uses each class that its code names. */
+    static PackageLayers ofClasses(Map<String, String> sources, String folder) {
+        PackageLayers layers = new PackageLayers();
+        sources.forEach((path, source) -> {
+            if (path.startsWith(folder)) {
+                String code = COMMENT_OR_STRING.matcher(source).replaceAll(" ");
+                layers.imports.put(path.replaceAll(".*/|\\.java$", ""), new TreeSet<>(List.of(code.split("\\W+"))));
             }
         });
         layers.imports.values().forEach(used -> used.retainAll(layers.imports.keySet()));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -36,6 +37,28 @@ class PackagesTest {
         assertThat(PackageLayers.of(module).cycles())
                 .as("packages that import each other")
                 .isEmpty();
+    }
+
+    @Test
+    void gateway_hasNoCycleOfMoreThanFiveClasses() {
+        PackageLayers classes =
+                PackageLayers.ofClasses(SourceTree.read(".java"), "server/src/main/java/io/holdfast/server/gateway/");
+        assertThat(classes.lines()).as("layers of classes").hasSizeGreaterThan(1);
+        assertThat(classes.cycles())
+                .as("classes that use each other")
+                .allSatisfy(cycle -> assertThat(cycle).hasSizeLessThanOrEqualTo(5));
+    }
+
+    @Test
+    void cycleOfClasses_isFoundInCode_andNotInCommentsOrStrings() {
+        Map<String, String> sources = Map.of(
+                "x/A.java",
+                "String s = \"//\"; B b; C c;",
+                "x/y/B.java",
+                "A.Inner a;",
+                "x/C.java",
+                "/** A */ f(\"A\"); // A");
+        assertThat(PackageLayers.ofClasses(sources, "x/").cycles()).containsExactly(Set.of("A", "B"));
     }
 
     /** Run with {@code -DwriteLayers=true} to write the present layers into the document. */

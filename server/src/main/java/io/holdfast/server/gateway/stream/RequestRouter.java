@@ -27,8 +27,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes the requests of one stream. A request that needs a position in the log goes to the {@link Batcher}; a query of an
- * open cursor goes to {@link OpenCursors}.
+ * Routes the requests of one stream. A request that needs a position in the log goes to the {@link Batcher}; a query of
+ * an open cursor goes to {@link OpenCursors}.
  *
  * <p>Safe for any thread. The {@link RequestWindow} of the stream passes on its requests one at a time, in order.
  */
