@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench;
 
+import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.client.HoldfastClient;
@@ -9,7 +10,6 @@ import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.SnapshotTaken;
 import io.holdfast.protocol.v1.TakeSnapshotRequest;
-import io.holdfast.server.remote.MemberView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +48,6 @@ final class LargeStateCommand implements Callable<Integer> {
     private static final int READS = 10_000;
     private static final long MEBI = 1 << 20;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final long POLL_MILLIS = 20;
 
     @Option(
             names = "--entries",
@@ -252,30 +250,18 @@ final class LargeStateCommand implements Callable<Integer> {
         }
     }
 
-    private static void bringUp(ProcessCluster cluster, NodeGauges gauges, String when) throws InterruptedException {
+    private static void bringUp(ProcessCluster cluster, NodeGauges gauges, String when) {
         String node = cluster.follower();
         cluster.kill9(node);
         cluster.wipe(node);
         cluster.restart(node);
-        await(cluster, node, view -> view.status().isPresent(), "runs again, empty");
+        Await.until(PATIENCE, () -> cluster.view(node).status().isPresent(), node + " does not run again");
         long began = System.nanoTime();
         cluster.replaceMember(node);
         say("%s, emptied, was taken in after %.1f s, %s.", node, (System.nanoTime() - began) / 1e9, when);
-        await(cluster, node, MemberView::ready, "is ready");
+        Await.until(PATIENCE, () -> cluster.view(node).ready(), node + " is not ready");
         cluster.awaitCaughtUp(node);
         say("%s was ready, with all of the state, after %.1f s.", node, (System.nanoTime() - began) / 1e9);
         tell("brought up", gauges);
-    }
-
-    private static void await(ProcessCluster cluster, String node, Predicate<MemberView> wanted, String what)
-            throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!wanted.test(cluster.view(node))) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException(
-                        "It did not come to this within " + PATIENCE + ": " + node + " " + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
     }
 }

@@ -4,6 +4,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.server.config.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -110,13 +111,14 @@ class HoldfastCommandTest {
 
     @Test
     void status_whenNothingRuns_endsWith1() throws IOException {
-        assertThat(execute("status", "--config", config(freePort()).toString())).isEqualTo(ExitCode.FAILED);
+        assertThat(execute("status", "--config", config(FreePorts.next().port()).toString()))
+                .isEqualTo(ExitCode.FAILED);
         assertThat(errors.toString()).contains("Start the cluster with 'holdfast up'");
     }
 
     @Test
     void unknownNode_isReported_withTheKnownNodes() throws IOException {
-        Path file = config(freePort());
+        Path file = config(FreePorts.next().port());
 
         assertThat(execute("member", "add", "n7", "--config", file.toString())).isEqualTo(ExitCode.UNUSABLE);
         assertThat(errors.toString())
@@ -125,7 +127,7 @@ class HoldfastCommandTest {
 
     @Test
     void down_neverSignalsAProcessThatIsNotItsNode() throws IOException {
-        Path file = config(freePort());
+        Path file = config(FreePorts.next().port());
         // The process id of a node that has ended and that this process has now.
         Files.writeString(folder.resolve("n1.pid"), ProcessHandle.current().pid() + "\n");
 
@@ -142,12 +144,7 @@ class HoldfastCommandTest {
                 cluster: test
                 nodes:
                   n1: {client: 127.0.0.1:%d, raft: 127.0.0.1:%d, http: 127.0.0.1:%d, data: n1}
-                """.formatted(clientPort, freePort(), freePort()));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+                """.formatted(
+                        clientPort, FreePorts.next().port(), FreePorts.next().port()));
     }
 }

@@ -7,9 +7,11 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.TlsOptions;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.config.MemberConfig;
-import io.holdfast.server.node.Node;
+import io.holdfast.server.node.LocalNodes;
 import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.node.Polling;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.TrialAccess;
 import io.holdfast.server.tls.TrialCertificates;
@@ -21,12 +23,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OneAddressIT {
     private static final List<String> NAMES = List.of("n1", "n2", "n3");
 
-    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+    private final LocalNodes nodes = new LocalNodes();
     private final List<ServerSocket> silent = new ArrayList<>();
     private Path folder;
     private TrialCertificates certificates;
@@ -73,7 +73,7 @@ class OneAddressIT {
                 now.plusSeconds(3_600));
         config = ConfigReader.read(Files.writeString(file, certificates.yaml(), StandardOpenOption.APPEND));
         for (String name : NAMES) {
-            start(name);
+            nodes.start(config.forNode(name));
         }
         balancer = new Balancer(() -> port("n1"));
         try (ClusterConnection cluster =
@@ -85,13 +85,11 @@ class OneAddressIT {
     private String configuration() throws IOException {
         StringBuilder yaml = new StringBuilder(
                 "cluster: outside\nsessions: {ttl: 60s, grace: 4s}\ndisk: {low: 64MiB, critical: 16MiB}\nnodes:\n");
-        int port = 10_000 + new Random().nextInt(19_000); // below the ports of outgoing connections
         for (String name : NAMES) {
             silent.add(new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress()));
-            int client = free(port);
-            int raft = free(client + 1);
-            int http = free(raft + 1);
-            port = http + 1;
+            int client = FreePorts.next().port();
+            int raft = FreePorts.next().port();
+            int http = FreePorts.next().port();
             String routes = NAMES.stream()
                     .filter(other -> !other.equals(name))
                     .map(other -> "%s: {client: 127.0.0.1:%d, raft: 127.0.0.1:%d}".formatted(other, client, raft))
@@ -104,26 +102,14 @@ class OneAddressIT {
         return yaml.toString();
     }
 
-    private static int free(int from) {
-        try (ServerSocket socket = new ServerSocket(from, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            return free(from + 1);
-        }
-    }
-
-    private void start(String name) throws NodeStartException {
-        nodes.put(name, Node.start(config.forNode(name), (reason, cause) -> nodes.remove(name)));
-    }
-
     @BeforeEach
     void leadToOneFollower() throws NodeStartException {
         for (String name : NAMES) {
-            if (!nodes.containsKey(name)) {
-                start(name);
+            if (nodes.node(name) == null) {
+                nodes.start(config.forNode(name));
             }
         }
-        await(() -> nodes.values().stream().allMatch(node -> node.notReady().isEmpty()));
+        await(() -> NAMES.stream().map(nodes::notReady).allMatch(String::isEmpty));
         int follower = port(NAMES.get((NAMES.indexOf(leader()) + 1) % NAMES.size()));
         balancer.choose(() -> follower);
     }
@@ -131,7 +117,7 @@ class OneAddressIT {
     @AfterAll
     void stop() throws IOException {
         balancer.close();
-        nodes.values().parallelStream().forEach(Node::close);
+        nodes.close();
         for (ServerSocket socket : silent) {
             socket.close();
         }
@@ -142,18 +128,14 @@ class OneAddressIT {
     }
 
     private static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            ClusterConnection.sleep(10); // the timeout of the test interrupts it
-        }
+        assertThat(Polling.within(Duration.ofMinutes(2), condition::getAsBoolean))
+                .isTrue();
     }
 
     private String leader() {
-        AtomicReference<String> leader = new AtomicReference<>();
-        await(() -> nodes.entrySet().stream().anyMatch(node -> {
-            leader.set(node.getKey());
-            return node.getValue().isServing();
-        }));
-        return leader.get();
+        List<String> serving = new ArrayList<>();
+        await(() -> serving.addAll(nodes.serving()));
+        return serving.get(0);
     }
 
     private HoldfastClient connect() {
@@ -191,7 +173,7 @@ class OneAddressIT {
             var event = client.event("e");
             balancer.cut();
             event.set();
-            nodes.remove(leader()).close();
+            nodes.stop(leader());
             event.clear();
             await(() -> !event.isSetStale().value());
             held.release();
@@ -208,7 +190,7 @@ class OneAddressIT {
     @Tag("nightly")
     void commands_work_whileTheBalancerAlsoChoosesANodeThatIsDown() {
         String down = NAMES.get((NAMES.indexOf(leader()) + 1) % NAMES.size());
-        nodes.remove(down).close();
+        nodes.stop(down);
         AtomicInteger turn = new AtomicInteger(NAMES.indexOf(down));
         balancer.choose(() -> port(NAMES.get(turn.getAndIncrement() % NAMES.size())));
 
@@ -243,8 +225,8 @@ class OneAddressIT {
             var held = client.lock("idle").acquire();
             List<Balancer.Link> links = bothLinks();
             links.get(which).dropsAnswers = true;
-            long patience = System.nanoTime() + TimeUnit.SECONDS.toNanos(20); // less than the pings of gRPC need
-            await(() -> !balancer.links().contains(links.get(which)) || System.nanoTime() - patience > 0);
+            // Less time than the pings of gRPC need.
+            Polling.within(Duration.ofSeconds(20), () -> !balancer.links().contains(links.get(which)));
             assertThat(balancer.links()).doesNotContain(links.get(which)).containsAll(links.subList(0, which));
             held.release();
         }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.compare;
 
-import io.holdfast.chaos.cluster.ClusterPorts;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -28,7 +29,10 @@ record Layout(Path folder, List<Integer> ports) {
     static Layout in(Path folder) throws IOException {
         return new Layout(
                 Files.createDirectories(folder).toAbsolutePath(),
-                Stream.generate(ClusterPorts::next).limit(3 * PORTS_PER_NODE).toList());
+                Stream.generate(FreePorts::next)
+                        .map(Endpoint::port)
+                        .limit(3 * PORTS_PER_NODE)
+                        .toList());
     }
 
     /** Creates the folder of a run below {@code bench/results}. */

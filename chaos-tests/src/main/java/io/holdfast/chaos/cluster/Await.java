@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.cluster;
 
+import io.holdfast.server.node.Polling;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -25,17 +28,11 @@ public final class Await {
      * @throws ClusterFaultException if there is no value in that time
      */
     public static <T> T answer(Duration patience, Supplier<Optional<T>> attempt, Supplier<String> missing) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (true) {
-            Optional<T> answer = attempt.get();
-            if (answer.isPresent()) {
-                return answer.get();
-            }
-            if (System.nanoTime() - deadline >= 0) {
-                throw new ClusterFaultException("after " + patience.toMillis() + " ms: " + missing.get());
-            }
-            pause(POLL_MILLIS);
+        List<T> found = new ArrayList<>();
+        if (!within(patience, () -> attempt.get().map(found::add).isPresent())) {
+            throw new ClusterFaultException("after " + patience.toMillis() + " ms: " + missing.get());
         }
+        return found.get(0);
     }
 
     /**
@@ -49,14 +46,11 @@ public final class Await {
 
     /** Waits until the condition holds, and returns false if it does not in that time. */
     public static boolean within(Duration patience, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline >= 0) {
-                return false;
-            }
-            pause(POLL_MILLIS);
+        boolean holds = Polling.within(patience, POLL_MILLIS, condition::getAsBoolean);
+        if (!holds && Thread.currentThread().isInterrupted()) {
+            throw new ClusterFaultException("interrupted while waiting");
         }
-        return true;
+        return holds;
     }
 
     /**

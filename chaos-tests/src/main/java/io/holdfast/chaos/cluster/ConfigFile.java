@@ -5,6 +5,7 @@ import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.remote.TrialAccess;
 import io.holdfast.server.tls.TrialCertificates;
@@ -34,7 +35,7 @@ public final class ConfigFile {
     }
 
     private static Endpoint free(String host) {
-        return new Endpoint(host, ClusterPorts.next());
+        return new Endpoint(host, FreePorts.next().port());
     }
 
     /** Replaces the file atomically, and returns its content. The settings are additional YAML. */

@@ -2,10 +2,10 @@
 package io.holdfast.chaos.network;
 
 import io.holdfast.chaos.cluster.Await;
-import io.holdfast.chaos.cluster.ClusterPorts;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.config.MemberConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class ProxyNetwork implements AutoCloseable {
 
     /** Starts a proxy, and returns its address. */
     Endpoint open(String from, String to, Supplier<Endpoint> target) {
-        Endpoint address = new Endpoint(host, ClusterPorts.next());
+        Endpoint address = new Endpoint(host, FreePorts.next().port());
         TcpProxy proxy = new TcpProxy(address, target, link(from, to), link(to, from));
         proxy.listen(true);
         routes.add(new Route(from, to, proxy));

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.holdfast.chaos.cluster.Await;
-import io.holdfast.chaos.cluster.ClusterPorts;
 import io.holdfast.chaos.cluster.ProcessCluster;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.config.MemberConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 final class Prometheus implements AutoCloseable {
     static final Path DOCS = Path.of("../docs/operations");
 
-    private final String address = "127.0.0.1:" + ClusterPorts.next();
+    private final String address = "127.0.0.1:" + FreePorts.next().port();
     private final Process process;
 
     Prometheus(ProcessCluster cluster, Path folder) throws IOException {

@@ -9,10 +9,9 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.node.Node;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,19 +42,10 @@ public final class ArchiveTraining {
     }
 
     private static Path configure(Path folder) throws IOException {
-        List<ServerSocket> ports = new ArrayList<>();
         StringBuilder yaml = new StringBuilder("cluster: training\nnodes:\n");
         for (String name : NAMES) {
-            yaml.append("  ").append(name).append(": {data: ").append(name);
-            for (String key : List.of("client", "raft", "http")) {
-                ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ports.add(port);
-                yaml.append(", ").append(key).append(": 127.0.0.1:").append(port.getLocalPort());
-            }
-            yaml.append("}\n");
-        }
-        for (ServerSocket port : ports) {
-            port.close();
+            yaml.append("  %s: {data: %1$s, client: %s, raft: %s, http: %s}\n"
+                    .formatted(name, FreePorts.next(), FreePorts.next(), FreePorts.next()));
         }
         return Files.writeString(folder.resolve("holdfast.yaml"), yaml);
     }

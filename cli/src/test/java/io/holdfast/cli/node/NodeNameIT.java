@@ -3,10 +3,9 @@ package io.holdfast.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.server.config.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,13 +32,15 @@ class NodeNameIT {
     @BeforeEach
     void start() throws IOException {
         Path hosts = Files.writeString(folder.resolve("hosts"), "");
-        Path config =
-                Files.writeString(folder.resolve("holdfast.yaml"), """
+        Path config = Files.writeString(folder.resolve("holdfast.yaml"), """
                 cluster: test
                 nodes:
                   n1: {client: "own.invalid:%d", raft: "own.invalid:%d", http: "own.invalid:%d", data: n1}
                 disk: {low: 64MiB, critical: 16MiB}
-                """.formatted(freePort(), freePort(), freePort()));
+                """.formatted(
+                        FreePorts.next().port(),
+                        FreePorts.next().port(),
+                        FreePorts.next().port()));
         Path security = Files.writeString(folder.resolve("java.security"), "networkaddress.cache.negative.ttl=-1\n");
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -60,12 +61,6 @@ class NodeNameIT {
                 .start();
         log = process.inputReader(StandardCharsets.UTF_8);
         awaitLine(WAITING);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private void awaitLine(String text) throws IOException {

@@ -7,12 +7,11 @@ import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.remote.ClusterConnection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +45,7 @@ class UpTwiceIT {
                 nodes:
                   n1: {client: "%s", raft: "%s", http: "%s", data: n1}
                 disk: {low: 64MiB, critical: 16MiB}
-                """.formatted(freeAddress(), freeAddress(), freeAddress()));
+                """.formatted(FreePorts.next(), FreePorts.next(), FreePorts.next()));
     }
 
     @AfterEach
@@ -132,11 +131,5 @@ class UpTwiceIT {
         return HoldfastCommand.commandLine()
                 .setErr(new PrintWriter(errors, true))
                 .execute(arguments);
-    }
-
-    private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
     }
 }

@@ -9,6 +9,7 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.SharedLock;
+import io.holdfast.server.node.Polling;
 import io.holdfast.testing.HoldfastExtension;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -128,9 +128,7 @@ class LockSignalsIT {
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+        assertThat(Polling.within(Duration.ofMinutes(2), condition::call)).isTrue();
     }
 
     @Test

@@ -8,7 +8,9 @@ import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.node.Node;
+import io.holdfast.server.node.Polling;
 import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import java.io.ByteArrayInputStream;
@@ -16,13 +18,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,17 +64,13 @@ class SecurityCommandsTest {
     }
 
     private Path configure() throws IOException {
-        try (ServerSocket client = new ServerSocket(0);
-                ServerSocket raft = new ServerSocket(0);
-                ServerSocket http = new ServerSocket(0)) {
-            return Files.writeString(folder.resolve("holdfast.yaml"), """
-                    cluster: secure
-                    nodes:
-                      n1: {client: 127.0.0.1:%d, raft: 127.0.0.1:%d, http: 127.0.0.1:%d, data: n1}
-                    disk: {low: 2MiB, critical: 1MiB}
-                    """.formatted(
-                            client.getLocalPort(), raft.getLocalPort(), http.getLocalPort()));
-        }
+        return Files.writeString(
+                folder.resolve("holdfast.yaml"), """
+                cluster: secure
+                nodes:
+                  n1: {client: %s, raft: %s, http: %s, data: n1}
+                disk: {low: 2MiB, critical: 1MiB}
+                """.formatted(FreePorts.next(), FreePorts.next(), FreePorts.next()));
     }
 
     @Test
@@ -84,9 +80,9 @@ class SecurityCommandsTest {
         assertThat(Files.getPosixFilePermissions(folder.resolve("tls/ca.key")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         try (Node node = Node.start(ConfigReader.read(config, "n1"), (reason, cause) -> {})) {
-            while (!node.notReady().isEmpty()) {
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
+            assertThat(Polling.within(
+                            Duration.ofMinutes(2), () -> node.notReady().isEmpty()))
+                    .isTrue();
             play("""
                     tls init                                  | 2 .* is not empty
                     auth enable                               | 1 .* needs the user 'root'

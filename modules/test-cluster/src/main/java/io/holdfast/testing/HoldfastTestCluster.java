@@ -5,7 +5,10 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.TlsOptions;
 import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.node.LocalNodes;
 import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.node.Polling;
 import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.CommandFailedException;
@@ -16,11 +19,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,12 +71,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HoldfastTestCluster implements AutoCloseable {
     private static final int ATTEMPTS = 5;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_MILLIS = 20;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ClusterFolder folder;
     private final ClusterConfig config;
-    private final List<TestNode> nodes;
+    private final List<String> names;
+    private final LocalNodes nodes = new LocalNodes();
+    private final Map<String, TestClusterException> faults = new ConcurrentSkipListMap<>();
     private final ClusterConnection admin;
     private final StateComparison hashes;
     private final List<HoldfastClient> clients = new ArrayList<>();
@@ -81,9 +86,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
     private HoldfastTestCluster(ClusterFolder folder, ClusterConfig config) {
         this.folder = folder;
         this.config = config;
-        this.nodes = config.members().stream()
-                .map(member -> new TestNode(config.forNode(member.name())))
-                .toList();
+        this.names = config.members().stream().map(MemberConfig::name).toList();
         this.admin =
                 ClusterConnection.to(config, isSecure() ? TrialAccess.login(certificates(), "root") : AdminLogin.NONE);
         this.hashes = new StateComparison(admin);
@@ -133,7 +136,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
             } catch (NodeStartException | TestClusterException | CommandFailedException e) {
                 boolean another = attempt < ATTEMPTS && cluster.mayHaveLostPort(e);
                 cluster.hashes.close();
-                cluster.stopNodes();
+                cluster.nodes.close();
                 folder.empty();
                 if (!another) {
                     folder.release();
@@ -144,13 +147,28 @@ public final class HoldfastTestCluster implements AutoCloseable {
     }
 
     private void startNodes() throws NodeStartException {
-        for (TestNode node : nodes) {
-            node.start();
+        for (String name : names) {
+            startNode(name);
         }
-        awaitReady(nodes);
+        awaitReady(names);
         if (isSecure()) {
             TrialAccess.enable(admin);
         }
+    }
+
+    private void startNode(String name) throws NodeStartException {
+        nodes.start(config.forNode(name), (why, cause) -> {
+            TestClusterException stopped =
+                    new TestClusterException("The node " + name + " stopped itself: " + why + ".", cause);
+            // While a node closes, its parts may find each other closed.
+            if (!nodes.isStopped(name) && faults.putIfAbsent(name, stopped) == null) {
+                // Close it in another thread: this one belongs to the node, and closing waits for the node's threads.
+                Thread closing = new Thread(() -> nodes.stop(name), "closing-" + name);
+                closing.setDaemon(true);
+                closing.start();
+            }
+            throw stopped;
+        });
     }
 
     /**
@@ -158,14 +176,14 @@ public final class HoldfastTestCluster implements AutoCloseable {
      * ports.
      */
     private boolean mayHaveLostPort(Exception failure) {
-        return failure instanceof NodeStartException || nodes.stream().anyMatch(node -> node.fault() != null);
+        return failure instanceof NodeStartException || !faults.isEmpty();
     }
 
     // ---- clients --------------------------------------------------------------------------------
 
     /** Returns the number of nodes, including stopped ones. */
     public int size() {
-        return nodes.size();
+        return names.size();
     }
 
     /** Returns the addresses of all nodes, for {@link HoldfastClient#connect(String)}. */
@@ -206,27 +224,20 @@ public final class HoldfastTestCluster implements AutoCloseable {
 
     /** Returns the number of the node that leads and serves. Waits while there is none. */
     public int leader() {
-        List<Integer> leaders = new ArrayList<>();
-        await(
-                () -> {
-                    leaders.clear();
-                    leaders.addAll(serving());
-                    return leaders.size() == 1;
-                },
-                () -> "There is no leader: " + complaints());
-        return leaders.get(0);
+        AtomicReference<List<String>> serving = new AtomicReference<>(List.of());
+        await(() -> serving.updateAndGet(before -> nodes.serving()).size() == 1, "There is no leader: ");
+        return names.indexOf(Objects.requireNonNull(serving.get()).get(0)) + 1;
     }
 
     /** Returns the URL of a node's console, health and metrics, without a path. */
     public URI console(int node) {
-        return URI.create(
-                config.security().url(config.requireMember(node(node).name()).http()));
+        return URI.create(config.security().url(config.requireMember(name(node)).http()));
     }
 
     /** Returns whether the node runs, which means that it was not stopped. */
     public boolean isRunning(int node) {
         check();
-        return node(node).isRunning();
+        return nodes.node(name(node)) != null;
     }
 
     /**
@@ -235,7 +246,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
      */
     public void stopNode(int node) {
         check();
-        node(node).stop();
+        nodes.stop(name(node));
         check();
     }
 
@@ -247,14 +258,14 @@ public final class HoldfastTestCluster implements AutoCloseable {
      */
     public void restartNode(int node) {
         check();
-        TestNode restarted = node(node);
-        if (restarted.isRunning()) {
+        String restarted = name(node);
+        if (nodes.node(restarted) != null) {
             return;
         }
         try {
-            restarted.start();
+            startNode(restarted);
         } catch (NodeStartException e) {
-            throw new TestClusterException("The node " + restarted.name() + " does not start: " + e.getMessage(), e);
+            throw new TestClusterException("The node " + restarted + " does not start: " + e.getMessage(), e);
         }
         if (hasMajority()) {
             awaitReady(List.of(restarted));
@@ -264,7 +275,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
 
     /** Returns whether enough nodes run to elect a leader. */
     boolean hasMajority() {
-        return nodes.stream().filter(TestNode::isRunning).count() > nodes.size() / 2;
+        return nodes.running().size() > size() / 2;
     }
 
     /** Returns the folder with the nodes' data. */
@@ -281,8 +292,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
      */
     public String requireEqualStates() {
         check();
-        String common = hashes.requireEqual(
-                nodes.stream().filter(TestNode::isRunning).map(TestNode::name).toList());
+        String common = hashes.requireEqual(nodes.running());
         check();
         return common;
     }
@@ -304,77 +314,30 @@ public final class HoldfastTestCluster implements AutoCloseable {
             clients.forEach(HoldfastClient::close);
         }
         hashes.close();
-        stopNodes();
+        nodes.close();
         folder.release();
         requireNoFault();
     }
 
-    /**
-     * Stops all nodes at the same time. One after the other, each would try to transfer its leadership to a remaining
-     * node.
-     */
-    private void stopNodes() {
-        List<Thread> stopping = nodes.stream()
-                .map(node -> new Thread(node::stop, "stopping-" + node.name()))
-                .toList();
-        stopping.forEach(Thread::start);
-        boolean interrupted = false;
-        for (Thread thread : stopping) {
-            while (thread.isAlive()) {
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+    private String name(int number) {
+        return names.get(Objects.checkIndex(number - 1, names.size()));
     }
 
-    private TestNode node(int number) {
-        return nodes.get(Objects.checkIndex(number - 1, nodes.size()));
-    }
-
-    private List<Integer> serving() {
-        List<Integer> serving = new ArrayList<>();
-        for (int number = 1; number <= nodes.size(); number++) {
-            if (node(number).isServing()) {
-                serving.add(number);
-            }
-        }
-        return serving;
-    }
-
-    private void awaitReady(List<TestNode> starting) {
+    private void awaitReady(List<String> starting) {
         await(
-                () -> starting.stream().allMatch(node -> node.notReady().isEmpty())
-                        && !serving().isEmpty(),
-                () -> "The test cluster is not ready: " + complaints());
+                () -> starting.stream().map(nodes::notReady).allMatch(String::isEmpty)
+                        && !nodes.serving().isEmpty(),
+                "The test cluster is not ready: ");
     }
 
-    private String complaints() {
-        return nodes.stream()
-                .map(node -> node.name() + " is "
-                        + (node.notReady().isEmpty() ? "ready" : "not ready (" + node.notReady() + ")"))
-                .collect(Collectors.joining(", "));
-    }
-
-    private void await(BooleanSupplier condition, Supplier<String> otherwise) {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        check();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline >= 0) {
-                throw new TestClusterException(otherwise.get(), null);
-            }
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new TestClusterException("Interrupted. " + otherwise.get(), e);
-            }
+    private void await(BooleanSupplier condition, String otherwise) {
+        boolean holds = Polling.within(PATIENCE, () -> {
             check();
+            return condition.getAsBoolean();
+        });
+        if (!holds) {
+            String interrupted = Thread.currentThread().isInterrupted() ? "Interrupted. " : "";
+            throw new TestClusterException(interrupted + otherwise + nodes, null);
         }
     }
 
@@ -388,16 +351,13 @@ public final class HoldfastTestCluster implements AutoCloseable {
     }
 
     private void requireNoFault() {
-        for (TestNode node : nodes) {
-            TestClusterException fault = node.fault();
-            if (fault != null) {
-                throw new TestClusterException(String.valueOf(fault.getMessage()), fault);
-            }
-        }
+        faults.values().stream().findFirst().ifPresent(fault -> {
+            throw new TestClusterException(String.valueOf(fault.getMessage()), fault);
+        });
     }
 
     @Override
     public String toString() {
-        return "HoldfastTestCluster[" + nodes.size() + " nodes, " + connectString() + "]";
+        return "HoldfastTestCluster[" + size() + " nodes, " + connectString() + "]";
     }
 }

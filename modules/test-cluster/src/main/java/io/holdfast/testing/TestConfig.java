@@ -4,6 +4,7 @@ package io.holdfast.testing;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.config.LoggingConfig;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,6 @@ import java.util.Optional;
  * write no local snapshots, which only shorten a restart.
  */
 final class TestConfig {
-    private static final String HOST = "127.0.0.1";
     private static final int MEBI = 1 << 20;
     private static final Duration LEAST_TTL = Duration.ofSeconds(2);
 
@@ -36,16 +35,10 @@ final class TestConfig {
      * names.
      */
     static ClusterConfig make(int nodes, Duration ttl, Duration grace, Path folder, boolean isSecure) {
-        Iterator<Integer> ports = FreePorts.pick(3 * nodes);
         List<MemberConfig> members = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             String name = "n" + i;
-            members.add(new MemberConfig(
-                    name,
-                    new Endpoint(HOST, ports.next()),
-                    new Endpoint(HOST, ports.next()),
-                    new Endpoint(HOST, ports.next()),
-                    folder.resolve(name)));
+            members.add(new MemberConfig(name, port(), port(), port(), folder.resolve(name)));
         }
         Duration least = ttl.compareTo(LEAST_TTL) < 0 ? ttl : LEAST_TTL;
         Duration most = ttl.multipliedBy(30);
@@ -64,6 +57,14 @@ final class TestConfig {
                 isSecure ? withTls(folder, members) : SecurityConfig.DEFAULT,
                 LoggingConfig.DEFAULT,
                 List.of());
+    }
+
+    private static Endpoint port() {
+        try {
+            return FreePorts.next();
+        } catch (IllegalStateException e) {
+            throw new TestClusterException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Returns the certificates of a secure cluster in that folder. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.server.access.Login;
 import io.holdfast.server.config.Endpoint;
-import io.holdfast.server.fixture.FreePorts;
+import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.http.WebResponse;
 import io.holdfast.server.metrics.LimitMetrics;

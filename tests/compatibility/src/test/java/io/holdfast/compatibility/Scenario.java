@@ -9,6 +9,7 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.node.LocalNodes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ final class Scenario {
         Scenario scenario = new Scenario(folder);
         Properties properties = (Properties) System.getProperties().clone();
         InputStream in = System.in;
-        try (LocalNodes nodes = new LocalNodes(folder)) {
+        try (LocalNodes nodes = new LocalNodes()) {
             System.setProperty("holdfast.config", folder.resolve("one.yaml").toString());
             System.setProperty("java.class.path", ""); // `up` would archive the classes of the jars
             System.setProperty("jdk.console", "java.base"); // JDK 22 to 24 have a console even without a terminal
@@ -79,13 +80,14 @@ final class Scenario {
     }
 
     private void run(LocalNodes nodes) throws Exception {
-        ClusterConfig one = nodes.configure("one", 1, "data");
-        ClusterConfig two = nodes.configure("two", 2, "data");
-        nodes.configure("restored", 1, "restored");
+        NodeFiles files = new NodeFiles(folder);
+        ClusterConfig one = files.configure("one", 1, "data");
+        ClusterConfig two = files.configure("two", 2, "data");
+        files.configure("restored", 1, "restored");
         variables.put("folder", folder);
         variables.put("http", one.members().get(0).http());
         commands.run("tls init -c {folder}/two.yaml");
-        nodes.start(one, "n1");
+        nodes.start(one.forNode("n1"));
         commands.run("up");
         objects();
         try (HoldfastClient client = connect(metrics.observe(HoldfastClient.builder()), one)) {
@@ -94,9 +96,9 @@ final class Scenario {
         sessions(one);
         maintenance();
         access();
-        nodes.start(two, "n2");
+        nodes.start(two.forNode("n2"));
         members();
-        nodes.stopAll();
+        nodes.close();
         for (Path file :
                 Sources.files(one.members().get(0).data().resolve("audit").toString())) {
             JsonFields.describe("audit log", Sources.text(file), audit);

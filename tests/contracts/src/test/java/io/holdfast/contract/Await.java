@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.contract;
 
+import io.holdfast.server.node.Polling;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +18,8 @@ public final class Await {
     }
 
     public static void until(Callable<Boolean> condition, Duration patience) throws Exception {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!condition.call()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("It did not come true within " + patience);
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        if (!Polling.within(patience, POLL_MILLIS, condition::call)) {
+            throw new AssertionError("It did not come true within " + patience);
         }
     }
 

@@ -10,8 +10,6 @@ import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.Role;
 import io.holdfast.protocol.v1.UserChange;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Changes the access rules of a secure test cluster as root. Each user has one role of the same name. */
@@ -52,12 +50,5 @@ record Administrator(HoldfastTestCluster cluster) {
 
     HoldfastClient connect(String user) {
         return cluster.connect(builder -> builder.clientName(user).password(user, password(user)));
-    }
-
-    /** Waits until the condition is true. The timeout of the test ends the wait. */
-    static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
     }
 }

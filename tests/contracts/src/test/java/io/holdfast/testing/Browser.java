@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.testing;
 
+import io.holdfast.server.node.Polling;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.openqa.selenium.By;
@@ -24,7 +25,7 @@ import org.openqa.selenium.logging.LogEntry;
 final class Browser implements AutoCloseable {
     private static final File CHROMIUM = new File("/usr/bin/chromium");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ChromeDriver driver;
 
@@ -88,12 +89,8 @@ final class Browser implements AutoCloseable {
     }
 
     private void await(String what, BooleanSupplier holds) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (!holds.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("the page lacks " + what + ": " + text() + "; errors: " + errors());
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
+        if (!Polling.within(PATIENCE, holds::getAsBoolean)) {
+            throw new AssertionError("the page lacks " + what + ": " + text() + "; errors: " + errors());
         }
     }
 

@@ -11,6 +11,7 @@ import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.contract.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,8 +138,11 @@ class ConsoleIT {
         assertThat(waiting.get().isHeld()).isTrue();
         browser.awaitText("Holders.*reports.*No command waits");
         Path audit = cluster.folder().resolve("n" + cluster.leader() + "/audit/objects.0.log");
-        Administrator.await(() -> Files.exists(audit)
-                && Files.readString(audit).contains("\"action\":\"/api/v1/force-release\",\"outcome\":\"accepted\""));
+        Await.until(
+                () -> Files.exists(audit)
+                        && Files.readString(audit)
+                                .contains("\"action\":\"/api/v1/force-release\",\"outcome\":\"accepted\""),
+                Duration.ofMinutes(5));
     }
 
     private void createOtherKinds() {
@@ -201,9 +205,11 @@ class ConsoleIT {
         SharedValue<Long> counter = billing.value("counter", Typecode.INT64, 0L);
         signIn("ops");
         browser.choose("Rates");
-        Administrator.await(() -> counter.addAndGet(1L) > 0
-                && browser.evaluate("document.querySelector('polyline')?.points.length > 1")
-                        .equals(true));
+        Await.until(
+                () -> counter.addAndGet(1L) > 0
+                        && browser.evaluate("document.querySelector('polyline')?.points.length > 1")
+                                .equals(true),
+                Duration.ofMinutes(5));
         browser.awaitText("Commands and grants a second [1-9]");
         browser.screenshot("rates");
     }

@@ -7,6 +7,7 @@ import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.contract.Await;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.remote.TrialAccess;
@@ -115,7 +116,7 @@ class RotationIT {
 
     private void awaitProgress(CompletableFuture<Void> load) throws Exception {
         long goal = added.get() + 50;
-        Administrator.await(() -> added.get() >= goal || load.isDone());
+        Await.until(() -> added.get() >= goal || load.isDone(), Duration.ofMinutes(5));
         assertThat(load).isNotDone();
     }
 }
