@@ -119,7 +119,9 @@ final class LargeStateCommand implements Callable<Integer> {
             });
             if (System.nanoTime() - looked > TimeUnit.SECONDS.toNanos(1)) {
                 looked = System.nanoTime();
-                gauges.read().forEach(node -> mostHeap.merge(node.name(), node.heapBytes(), Math::max));
+                gauges.read()
+                        .forEach(node -> mostHeap.merge(
+                                node.status().getNode(), node.status().getHeapUsedBytes(), Math::max));
             }
         }
         room.acquire(BATCHES_IN_FLIGHT);
@@ -149,19 +151,7 @@ final class LargeStateCommand implements Callable<Integer> {
     }
 
     private static void tell(String when, NodeGauges gauges) {
-        for (NodeGauges.Reading node : gauges.read()) {
-            say(
-                    "  %s, %s:%s heap %d of %d MB, rss %s MB, log %d MB, store %d MB, disk %d MB",
-                    node.name(),
-                    when,
-                    node.serving() ? " leads," : "",
-                    node.heapBytes() / MEBI,
-                    node.heapMaxBytes() / MEBI,
-                    node.residentMegabytes(),
-                    node.logBytes() / MEBI,
-                    node.storeBytes() / MEBI,
-                    node.diskBytes() / MEBI);
-        }
+        gauges.read().forEach(node -> say("  %s, %s", when, node));
     }
 
     private void read(SharedDict<Long, String> dict) {

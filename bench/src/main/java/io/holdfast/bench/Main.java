@@ -23,16 +23,6 @@ import picocli.CommandLine.Spec;
             IdleCommand.class,
             RestartsCommand.class,
             GrowthCommand.class,
-            ClosedLoopCommand.Adds.class,
-            ClosedLoopCommand.Locks.class,
-            ClosedLoopCommand.Dict.class,
-            ClosedLoopCommand.Mixed.class,
-            ClosedLoopCommand.Semaphores.class,
-            ClosedLoopCommand.Queue.class,
-            ClosedLoopCommand.Bulk.class,
-            ClosedLoopCommand.Handovers.class,
-            ClosedLoopCommand.PingPongs.class,
-            ClosedLoopCommand.Barriers.class,
             FailoverCommand.class,
             SoakCommand.class,
             LargeStateCommand.class,
@@ -49,12 +39,20 @@ public final class Main implements Runnable {
 
     /** Exits with 0, with 1 if a measurement failed, or with 2 if the arguments are wrong. */
     public static void main(String[] args) {
-        System.exit(new CommandLine(new Main())
-                .registerConverter(Duration.class, Durations::parse)
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        CommandLine bench = new CommandLine(new Main());
+        for (Workload workload : Workload.values()) {
+            CommandLine load = new CommandLine(new LoadCommand(workload)).setCommandName(workload.toString());
+            load.getCommandSpec().usageMessage().description(workload.description);
+            bench.addSubcommand(load);
+        }
+        return bench.registerConverter(Duration.class, Durations::parse)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     System.err.println("bench: " + failure);
                     return 1;
-                })
-                .execute(args));
+                });
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -37,17 +38,24 @@ final class NodeGauges implements AutoCloseable {
      *
      * @param residentMegabytes "?" if the node is on another machine
      */
-    record Reading(
-            String name,
-            boolean serving,
-            long heapBytes,
-            long heapMaxBytes,
-            String residentMegabytes,
-            long logBytes,
-            long storeBytes,
-            long diskBytes,
-            long snapshotIndex,
-            long appliedIndex) {}
+    record Reading(NodeStatus status, String residentMegabytes) {
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT,
+                    "%s:%s heap %d of %d MB, rss %s MB, log %d MB, store %d MB, disk %d MB, snapshot %d, applied %d",
+                    status.getNode(),
+                    status.getServing() ? " leads," : "",
+                    status.getHeapUsedBytes() >> 20,
+                    status.getHeapMaxBytes() >> 20,
+                    residentMegabytes,
+                    status.getLogBytes() >> 20,
+                    status.getStoreBytes() >> 20,
+                    status.getDiskUsedBytes() >> 20,
+                    status.getSnapshotIndex(),
+                    status.getAppliedIndex());
+        }
+    }
 
     /** Returns the figures of all nodes that answer. */
     List<Reading> read() {
@@ -65,17 +73,7 @@ final class NodeGauges implements AutoCloseable {
     }
 
     private static Reading reading(NodeStatus status) {
-        return new Reading(
-                status.getNode(),
-                status.getServing(),
-                status.getHeapUsedBytes(),
-                status.getHeapMaxBytes(),
-                residentMegabytes(status.getProcessId()),
-                status.getLogBytes(),
-                status.getStoreBytes(),
-                status.getDiskUsedBytes(),
-                status.getSnapshotIndex(),
-                status.getAppliedIndex());
+        return new Reading(status, residentMegabytes(status.getProcessId()));
     }
 
     private static String residentMegabytes(long process) {

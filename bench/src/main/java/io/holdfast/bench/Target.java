@@ -1,15 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench;
 
+import io.holdfast.bench.driver.Driver;
 import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.client.HoldfastClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Options of every command: the cluster, the number of clients, and the folder for results. */
 final class Target {
+    private final String began =
+            Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     @Option(
             names = "--connect",
             paramLabel = "HOST:PORT,…",
@@ -29,7 +47,7 @@ final class Target {
             names = "--results",
             paramLabel = "FOLDER",
             defaultValue = "bench/results",
-            description = "Folder for CSV files. Default: ${DEFAULT-VALUE}.")
+            description = "Folder for a copy of the output. Default: ${DEFAULT-VALUE}.")
     private Path results = Path.of("bench/results");
 
     @Option(
@@ -45,12 +63,24 @@ final class Target {
         return clients;
     }
 
-    Path results() {
-        return results;
+    /** Prints a line, and appends it to the file of this run. */
+    synchronized void print(String format, Object... arguments) throws IOException {
+        String line = String.format(Locale.ROOT, format + "%n", arguments);
+        System.out.print(line);
+        Path file = Files.createDirectories(results).resolve(command.name() + "-" + began + ".txt");
+        Files.writeString(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    /** Refuses an option whose value is below 1. */
+    void requirePositive(String option, long value) {
+        if (value < 1) {
+            throw new ParameterException(command.commandLine(), option + " must be above 0.");
+        }
     }
 
     /** Opens the clients. The command closes everything else that it opens. */
     Clients connect() {
+        requirePositive("--clients", clients);
         if (secure) {
             ClusterClients.useEnvironment();
         }
@@ -62,11 +92,19 @@ final class Target {
         return new Clients(connected);
     }
 
+    /** Opens the objects of the caller with that number. Their names begin with {@code run}. */
+    interface Opener {
+        Driver.Call open(HoldfastClient client, String run, int number);
+    }
+
     /** Clients that are closed together. */
     record Clients(List<HoldfastClient> all) implements AutoCloseable {
-        /** Returns the client of the caller with that number. */
-        HoldfastClient of(int caller) {
-            return all.get(caller % all.size());
+        /** Opens new objects for a number of callers, which use the clients in turn. */
+        List<Driver.Call> open(int callers, Opener opener) {
+            String run = "bench/" + UUID.randomUUID();
+            return IntStream.range(0, callers)
+                    .mapToObj(i -> opener.open(all.get(i % all.size()), run, i))
+                    .toList();
         }
 
         @Override

@@ -1,206 +1,89 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench;
 
+import io.holdfast.bench.compare.HoldfastDriver;
+import io.holdfast.bench.driver.Driver;
+import io.holdfast.bench.driver.Operation;
 import io.holdfast.client.HoldfastClient;
-import io.holdfast.client.dict.SharedDict;
-import io.holdfast.client.lock.LockHandle;
-import io.holdfast.client.lock.SharedLock;
-import io.holdfast.client.queue.SharedQueue;
-import io.holdfast.client.semaphore.SharedSemaphore;
-import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Locale;
 
 /**
- * Operations of the callers. Unless stated otherwise, each caller has its own objects, so that the result is the speed
- * of the cluster and not the time that callers wait for each other.
+ * Loads of Holdfast alone, made of the operations of the comparison. Unless stated otherwise, each caller has its own
+ * objects, so that the result is the speed of the cluster and not the time that callers wait for each other.
  */
 enum Workload {
-    /** One addition to a counter. */
-    ADDS {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            return own(client, run, number)::add;
-        }
-    },
-    /** Acquiring and releasing a free lock: two commands, counted as one operation. */
-    LOCKS {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            return own(client, run, number)::lockAndUnlock;
-        }
-    },
-    /** One put of a 100-byte value to one of 100 keys of a dict. */
-    DICT {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            return own(client, run, number)::put;
-        }
-    },
-    /** An addition, a put, a linearizable get, and an acquire and release of a lock, in turn. */
-    MIXED {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            Objects mine = own(client, run, number);
-            return turn -> {
-                switch ((int) (turn % 4)) {
-                    case 0 -> mine.add(turn);
-                    case 1 -> mine.put(turn);
-                    case 2 -> mine.get(turn);
-                    default -> mine.lockAndUnlock(turn);
-                }
-            };
-        }
-    },
-    /** An addition, a put, an acquire and a release in turn, each counted as one operation. */
-    COMMANDS {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            Objects mine = own(client, run, number);
-            return turn -> {
-                switch ((int) (turn % 4)) {
-                    case 0 -> mine.add(turn);
-                    case 1 -> mine.put(turn);
-                    case 2 -> mine.acquire();
-                    default -> mine.release();
-                }
-            };
-        }
-    },
-    /** A permit acquired and released: two commands, counted as one operation. */
-    SEMAPHORES {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            SharedSemaphore semaphore = client.semaphore(run + "/" + number + "/semaphore", 1);
-            return turn -> {
-                semaphore.acquire();
-                semaphore.release();
-            };
-        }
-    },
-    /** An item put and taken: two commands, counted as one operation. */
-    QUEUE {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            SharedQueue<byte[]> queue = client.queue(run + "/" + number + "/queue", byte[].class);
-            byte[] item = value();
-            return turn -> {
-                queue.put(item);
-                queue.take();
-            };
-        }
-    },
-    /** 100 items put with one command and drained with another, counted as one operation. */
-    BULK {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            SharedQueue<byte[]> queue = client.queue(run + "/" + number + "/queue", byte[].class);
-            List<byte[]> items = Collections.nCopies(BULK_ITEMS, value());
-            List<byte[]> drained = new ArrayList<>();
-            return turn -> {
-                queue.putAll(items);
-                drained.clear();
-                if (queue.drainTo(drained, BULK_ITEMS) != BULK_ITEMS) {
-                    throw new IllegalStateException("turn " + turn + ": only " + drained.size() + " items came back");
-                }
-            };
-        }
-    },
-    /** Acquiring and releasing one lock that all callers share. */
-    HANDOVERS {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            SharedLock lock = client.lock(run + "/handover");
-            return turn -> lock.acquire().release();
-        }
-    },
-    /** Two callers that take turns with a condition. */
-    PINGPONG {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            return new PingPong(client, run, number);
-        }
-    },
-    /** A round of a barrier of 16 callers. */
-    BARRIERS {
-        @Override
-        Caller open(HoldfastClient client, String run, int number) {
-            return new BarrierRounds(client, run, number);
-        }
-    };
+    ADDS(1, "Adds to counters. Each caller has its own."),
+    LOCKS(1, "Acquires and releases locks. Each caller has its own; a pair is one operation."),
+    DICT(1, "Puts values of 100 bytes into dicts. Each caller has its own."),
+    MIXED(1, "An addition, a put, a get, and an acquire and release of a lock, in turn."),
+    SEMAPHORES(1, "Acquires and releases permits. Each caller has its own semaphore; a pair is one operation."),
+    QUEUE(1, "Puts and takes items of 100 bytes. Each caller has its own queue; a pair is one operation."),
+    BULK(1, "Puts 100 items of 100 bytes with one command and drains them with another, as one operation."),
+    HANDOVERS(1, "Passes one lock on between all callers."),
+    PINGPONG(2, "Pairs of callers take turns with a condition."),
+    BARRIERS(Operation.CONTENDERS, "Barriers of 16 callers. Each wait of a caller is one operation.");
 
-    private static final int KEYS = 100;
-    private static final int VALUE_BYTES = 100;
-    private static final int BULK_ITEMS = 100;
+    /** Number of callers that wait for each other, and so must make the same number of calls. */
+    final int group;
 
-    /** Operation of one caller. {@code turn} counts the calls. */
-    interface Caller {
-        void once(long turn) throws InterruptedException;
+    final String description;
+
+    Workload(int group, String description) {
+        this.group = group;
+        this.description = description;
     }
 
-    /** Objects of one caller. */
-    static final class Objects {
-        private final SharedValue<Long> counter;
-        private final SharedLock lock;
-        private final SharedDict<String, byte[]> dict;
-        private final byte[] value = value();
-        private long added;
-        private @Nullable LockHandle held;
+    /** Opens the objects of the caller with that number. Their names begin with {@code run}. */
+    Driver.Call open(HoldfastClient client, String run, int number) {
+        HoldfastDriver driver = new HoldfastDriver(client);
+        String name = run + "/" + number / group;
+        return switch (this) {
+            case ADDS -> checkedAdd(client, name);
+            case LOCKS -> driver.open(Operation.LOCK, name);
+            case DICT -> driver.open(Operation.PUT, name);
+            case MIXED ->
+                inTurn(List.of(
+                        checkedAdd(client, name),
+                        driver.open(Operation.PUT, name + "/dict"),
+                        driver.open(Operation.READ, name + "/dict"),
+                        driver.open(Operation.LOCK, name + "/lock")));
+            case SEMAPHORES -> driver.open(Operation.SEMAPHORE, name);
+            case QUEUE -> driver.open(Operation.QUEUE, name);
+            case BULK -> driver.open(Operation.BULK, name);
+            case HANDOVERS -> driver.open(Operation.CONTENDED, run);
+            case PINGPONG -> new PingPong(client, name, number % 2);
+            case BARRIERS -> driver.open(Operation.BARRIER, name);
+        };
+    }
 
-        Objects(HoldfastClient client, String prefix) {
-            counter = client.value(prefix + "/counter", Typecode.INT64, 0L);
-            lock = client.lock(prefix + "/lock");
-            dict = client.dict(prefix + "/dict", String.class, byte[].class);
-        }
+    /** Opens an addition, a put, an acquire and a release, so that each call is one command. */
+    static Driver.Call singleCommands(HoldfastClient client, String run, int number) {
+        Driver.Pair lock = (Driver.Pair) LOCKS.open(client, run + "/lock", number);
+        return inTurn(List.of(
+                ADDS.open(client, run, number), DICT.open(client, run + "/dict", number), lock.first(), lock.second()));
+    }
 
-        void add(long turn) {
-            added++;
+    private static Driver.Call inTurn(List<Driver.Call> calls) {
+        long[] turn = {0};
+        return () -> calls.get((int) (turn[0]++ % calls.size())).run();
+    }
+
+    /** Returns a call that fails if an addition is lost or duplicated. */
+    private static Driver.Call checkedAdd(HoldfastClient client, String name) {
+        var counter = client.value(name, Typecode.INT64, 0L);
+        long[] added = {0};
+        return () -> {
             long now = counter.addAndGet(1L);
-            if (now != added) {
-                throw new IllegalStateException("turn " + turn + ": the counter " + counter.name() + " is " + now
-                        + " after " + added + " additions");
+            if (now != ++added[0]) {
+                throw new IllegalStateException("the counter " + name + " is " + now + " after " + added[0] + " adds");
             }
-        }
-
-        void put(long turn) {
-            dict.put("key-" + turn % KEYS, value);
-        }
-
-        void get(long turn) {
-            dict.get("key-" + turn % KEYS);
-        }
-
-        void lockAndUnlock(long turn) throws InterruptedException {
-            acquire();
-            release();
-        }
-
-        void acquire() throws InterruptedException {
-            held = lock.acquire();
-        }
-
-        void release() {
-            LockHandle last = held;
-            if (last != null) {
-                last.release();
-            }
-        }
+        };
     }
 
-    /** Opens the objects of the caller with that number. It may share them with others. */
-    abstract Caller open(HoldfastClient client, String run, int number);
-
-    private static byte[] value() {
-        byte[] value = new byte[VALUE_BYTES];
-        Arrays.fill(value, (byte) 'x');
-        return value;
-    }
-
-    private static Objects own(HoldfastClient client, String run, int number) {
-        return new Objects(client, run + "/" + number);
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

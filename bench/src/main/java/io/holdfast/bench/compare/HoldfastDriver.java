@@ -15,25 +15,30 @@ import io.holdfast.server.tls.TrialCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Driver of Holdfast. All callers share one client. It uses TLS if its working folder has certificates. */
+/** Driver of Holdfast. All callers share one client. As a process, it uses TLS if its working folder has certificates. */
 public final class HoldfastDriver implements Driver {
     private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
 
     private final HoldfastClient client;
 
-    private HoldfastDriver(String addresses) {
+    /** Uses a client that the caller closes. */
+    public HoldfastDriver(HoldfastClient client) {
+        this.client = client;
+    }
+
+    private static HoldfastClient connect(String addresses) {
         HoldfastClientBuilder builder = HoldfastClient.builder().addresses(addresses);
         TrialCertificates trial = new TrialCertificates(Path.of(HoldfastSetup.CERTIFICATES));
         if (Files.exists(trial.ca())) {
             builder.tls(TlsOptions.trusting(trial.ca())
                     .withCertificate(trial.certificate(TrialAccess.USER), trial.key(TrialAccess.USER)));
         }
-        client = builder.connect();
+        return builder.connect();
     }
 
     /** Serves a comparison. The argument contains the addresses of the nodes. */
     public static void main(String[] arguments) {
-        DriverMain.serve(() -> new HoldfastDriver(arguments[0]));
+        DriverMain.serve(() -> new HoldfastDriver(connect(arguments[0])));
     }
 
     @Override

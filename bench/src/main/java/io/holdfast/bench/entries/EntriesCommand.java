@@ -2,14 +2,13 @@
 package io.holdfast.bench.entries;
 
 import io.holdfast.bench.entries.KernelBed.Entries;
+import io.holdfast.server.raft.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -77,11 +76,7 @@ public final class EntriesCommand implements Callable<Integer> {
         try (KernelBed bed = new KernelBed(folder.resolve("store"))) {
             return what.measure(bed, size);
         } finally {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(folder);
         }
     }
 }

@@ -12,6 +12,7 @@ import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /**
- * A kernel with a RocksDB store and without Raft. It applies and times entries like those of a leader. Each has the
+ * A kernel with a store and without Raft, for all benchmarks of the state machine. It applies and times entries like those of a leader. Each has the
  * budget of work that follows from the times of earlier entries.
  */
 final class KernelBed implements AutoCloseable {
@@ -74,7 +75,11 @@ final class KernelBed implements AutoCloseable {
     }
 
     KernelBed(Path folder) {
-        store = new BufferedStore(RocksStore.open(folder));
+        this(new BufferedStore(RocksStore.open(folder)));
+    }
+
+    KernelBed(Store store) {
+        this.store = store;
         kernel = new Kernel(store);
     }
 
@@ -190,6 +195,20 @@ final class KernelBed implements AutoCloseable {
     Entries pass(long nanos) {
         now += nanos;
         return settle(List.of());
+    }
+
+    /** Answers the query between two entries. */
+    Answer read(Query query) {
+        return kernel.answer(new ReadContext(kernel.view(), kernel.logTime(), kernel.revision()), query, Caller.NODE);
+    }
+
+    /** Applies an entry, and empty entries until no work is left. Returns the result of the last, and times none. */
+    ApplyResult finish(List<LogItem> items) {
+        ApplyResult applied = apply(items);
+        while (applied.isUnfinished()) {
+            applied = apply(List.of());
+        }
+        return applied;
     }
 
     private ApplyResult apply(List<LogItem> items) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Measures the longest time for which one log entry occupies the applying thread. */
+/** Benchmarks of the state machine alone: the mean and the longest time of a log entry. */
 @NullMarked
 package io.holdfast.bench.entries;
 

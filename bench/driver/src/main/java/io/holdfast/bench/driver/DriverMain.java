@@ -7,17 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionService;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the requests on standard input, one per line. Each reply is a line of standard output that begins with {@value
@@ -25,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <ul>
  *   <li>{@code run OPERATION CALLERS MILLIS RATE} returns a {@link Window}.
- *   <li>{@code recover} begins a put every 10 ms, and returns when one is acknowledged.
+ *   <li>{@code recover} returns when a put is acknowledged; see {@link Callers#recover}.
  *   <li>{@code hold NAME} acquires a lock, and never releases it.
  * </ul>
  */
@@ -33,10 +24,8 @@ public final class DriverMain {
     /** Start of a reply. Other lines are the log of a library. */
     public static final String REPLY = "= ";
 
-    private static final long PUT_MILLIS = 10;
-
     private final Driver driver;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Callers callers = new Callers();
     private final Map<Operation, List<Driver.Call>> opened = new EnumMap<>(Operation.class);
 
     private DriverMain(Driver driver) {
@@ -61,14 +50,13 @@ public final class DriverMain {
     private String answer(String[] words) throws Exception {
         switch (words[0]) {
             case "run" -> {
-                return run(
-                                Operation.valueOf(words[1]),
-                                Integer.parseInt(words[2]),
-                                Long.parseLong(words[3]),
-                                Long.parseLong(words[4]))
+                Operation operation = Operation.valueOf(words[1]);
+                List<Driver.Call> calls = calls(operation, Integer.parseInt(words[2]));
+                long millis = Long.parseLong(words[3]);
+                return callers.run(calls, operation == Operation.BARRIER, millis, Double.parseDouble(words[4]))
                         .encode();
             }
-            case "recover" -> recover(calls(Operation.PUT, 1).get(0));
+            case "recover" -> callers.recover(calls(Operation.PUT, 1).get(0));
             case "hold" ->
                 ((Driver.Pair) driver.open(Operation.LOCK, words[1])).first().run();
             default -> throw new IllegalArgumentException("unknown request: " + words[0]);
@@ -76,43 +64,11 @@ public final class DriverMain {
         return "done";
     }
 
-    private List<Driver.Call> calls(Operation operation, int callers) throws Exception {
+    private List<Driver.Call> calls(Operation operation, int count) throws Exception {
         List<Driver.Call> calls = opened.computeIfAbsent(operation, absent -> new ArrayList<>());
-        while (calls.size() < callers) {
+        while (calls.size() < count) {
             calls.add(driver.open(operation, operation + "-" + (operation.isContended() ? 0 : calls.size())));
         }
-        return calls.subList(0, callers);
-    }
-
-    private Window run(Operation operation, int callers, long millis, long rate) throws Exception {
-        List<Driver.Call> calls = calls(operation, callers);
-        CountDownLatch ready = new CountDownLatch(callers);
-        CompletableFuture<LoadLoop> started = new CompletableFuture<>();
-        CompletionService<Long> ended = new ExecutorCompletionService<>(threads);
-        for (Driver.Call call : calls) {
-            Future<Long> unused = ended.submit(() -> {
-                ready.countDown();
-                return started.join().run(call, operation == Operation.BARRIER);
-            });
-        }
-        ready.await();
-        started.complete(new LoadLoop(new LoadLoop.Time() {}, TimeUnit.MILLISECONDS.toNanos(millis), rate));
-        LongSummaryStatistics counts = new LongSummaryStatistics();
-        for (int i = 0; i < callers; i++) {
-            counts.accept(ended.take().get());
-        }
-        return started.join().window(counts);
-    }
-
-    /** Uses a new call for each attempt, so that the result does not depend on the timeout of one call. */
-    private void recover(Driver.Call put) throws InterruptedException {
-        CountDownLatch acknowledged = new CountDownLatch(1);
-        do {
-            Future<?> unused = threads.submit(() -> {
-                put.run();
-                acknowledged.countDown();
-                return true;
-            });
-        } while (!acknowledged.await(PUT_MILLIS, TimeUnit.MILLISECONDS));
+        return calls.subList(0, count);
     }
 }

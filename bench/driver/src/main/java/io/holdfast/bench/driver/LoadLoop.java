@@ -38,11 +38,11 @@ final class LoadLoop {
     }
 
     /** @param rate calls per second of all callers; 0 for a closed loop */
-    LoadLoop(Time time, long nanos, long rate) {
+    LoadLoop(Time time, long nanos, double rate) {
         this.time = time;
         this.begin = time.now();
         this.end = begin + nanos;
-        this.intervalNanos = rate == 0 ? 0 : Math.max(1, 1_000_000_000 / rate);
+        this.intervalNanos = rate == 0 ? 0 : Math.max(1, (long) (1e9 / rate));
     }
 
     /**

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.bench.jmh;
+package io.holdfast.bench.entries;
 
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DictCommand;
@@ -9,32 +9,24 @@ import io.holdfast.protocol.v1.LockAcquire;
 import io.holdfast.protocol.v1.LockCommand;
 import io.holdfast.protocol.v1.LockParameters;
 import io.holdfast.protocol.v1.LockRelease;
-import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.ValueAddAndGet;
 import io.holdfast.protocol.v1.ValueCommand;
 import io.holdfast.protocol.v1.ValueParameters;
-import io.holdfast.statemachine.Kernel;
-import io.holdfast.statemachine.core.ApplyListener;
+import io.holdfast.server.raft.FileTrees;
 import io.holdfast.statemachine.core.ApplyResult;
-import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
-import io.holdfast.statemachine.log.OpenSession;
-import io.holdfast.statemachine.log.SessionCommand;
-import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.MemoryStore;
-import io.holdfast.statemachine.store.RocksStore;
-import io.holdfast.statemachine.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -54,9 +46,10 @@ import org.openjdk.jmh.annotations.Warmup;
  * Measures how long the kernel takes to apply one log entry. One thread of each node does only this, so it limits the
  * throughput of a cluster.
  *
- * <p>Entries are created beforehand, a hundred at a time, and parsed, as on a leader. Commands go to a hundred objects
+ * <p>The items of a hundred entries are created beforehand, as on a leader. Commands go to a hundred objects
  * in turn, and each acknowledges the previous one, like those of a client.
  */
+@NullUnmarked // JMH fills the fields by its own means, which NullAway cannot check
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -93,12 +86,11 @@ public class ApplyBenchmark {
     @Param({"1", "100"})
     public int commands;
 
-    private final LogEntry[] entries = new LogEntry[ENTRIES];
+    private final List<List<LogItem>> entries = new ArrayList<>();
     private Path folder;
-    private Store rows;
-    private Kernel kernel;
+    private KernelBed bed;
     private long session;
-    private long sequence;
+    private long sent;
     private long[] objects;
     private ApplyResult last;
 
@@ -106,26 +98,14 @@ public class ApplyBenchmark {
     @Setup
     public void open() throws IOException {
         folder = Files.createTempDirectory("holdfast-apply-");
-        rows = store == Where.MEMORY ? new MemoryStore() : new BufferedStore(RocksStore.open(folder.resolve("store")));
-        kernel = new Kernel(rows);
-        LogItem open = LogItem.newBuilder()
-                .setOpen(OpenSession.newBuilder().setClientName("bench").setTtlNanos(Long.MAX_VALUE))
-                .build();
-        session = apply(entry(List.of(open))).opened().get(0).value();
+        bed = store == Where.MEMORY ? new KernelBed(new MemoryStore()) : new KernelBed(folder.resolve("store"));
+        session = bed.openSession();
         objects = IntStream.range(0, OBJECTS)
-                .mapToLong(i -> apply(entry(List.of(item(Command.newBuilder().setOpen(opening(i))))))
-                        .completions()
-                        .get(0)
-                        .outcome()
-                        .getDone()
-                        .getOpened()
-                        .getObject())
+                .mapToLong(i -> bed.openObject(session, parameters()))
                 .toArray();
-        sequence = 0;
-        session = apply(entry(List.of(open))).opened().get(0).value();
     }
 
-    private OpenObject opening(int number) {
+    private Parameters.Builder parameters() {
         Parameters.Builder parameters = Parameters.newBuilder();
         switch (operation) {
             case ADD ->
@@ -135,10 +115,7 @@ public class ApplyBenchmark {
             case LOCK -> parameters.setLock(LockParameters.newBuilder().setOwnership(Ownership.OWNERSHIP_SESSION));
             case PUT -> parameters.setDict(DictParameters.getDefaultInstance());
         }
-        return OpenObject.newBuilder()
-                .setName("object-" + number)
-                .setParameters(parameters)
-                .build();
+        return parameters;
     }
 
     private Command.Builder command(long number) {
@@ -171,33 +148,13 @@ public class ApplyBenchmark {
         };
     }
 
-    private LogItem item(Command.Builder command) {
-        if (sequence > 0) {
-            command.addAcknowledged(sequence);
-        }
-        sequence++;
-        return LogItem.newBuilder()
-                .setCommand(SessionCommand.newBuilder().setSession(session).setCommand(command.setSequence(sequence)))
-                .build();
-    }
-
-    private LogEntry entry(List<LogItem> items) {
-        return LogEntry.newBuilder()
-                .setTimeNanos(System.nanoTime())
-                .addAllItems(items)
-                .build();
-    }
-
-    private ApplyResult apply(LogEntry entry) {
-        return kernel.apply(kernel.appliedIndex() + 1, 1, entry, ApplyListener.NONE);
-    }
-
     /** Creates the entries of the next invocation. */
     @Setup(Level.Invocation)
     public void makeEntries() {
+        entries.clear();
         for (int i = 0; i < ENTRIES; i++) {
-            entries[i] = entry(IntStream.range(0, commands)
-                    .mapToObj(each -> item(command(sequence)))
+            entries.add(IntStream.range(0, commands)
+                    .mapToObj(each -> bed.item(session, command(sent++)))
                     .toList());
         }
     }
@@ -206,8 +163,8 @@ public class ApplyBenchmark {
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public ApplyResult applyEntry() {
-        for (LogEntry entry : entries) {
-            last = apply(entry);
+        for (List<LogItem> entry : entries) {
+            last = bed.finish(entry);
         }
         return last;
     }
@@ -225,11 +182,7 @@ public class ApplyBenchmark {
     /** Closes and removes the store. */
     @TearDown
     public void close() throws IOException {
-        rows.close();
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
+        bed.close();
+        FileTrees.delete(folder);
     }
 }
