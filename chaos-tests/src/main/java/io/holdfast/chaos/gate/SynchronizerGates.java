@@ -21,8 +21,8 @@ final class SynchronizerGates implements Gates {
                     "",
                     inStateMachine(
                             LOCK,
-                            "return CommandOutcome.timedOut();",
-                            "return LockOwnership.acquired(context, object, lock, context.revision());")),
+                            "return park(",
+                            "return timeout.isZero() ? LockOwnership.acquired(context, object, lock, context.revision()) : park(")),
             new RedGate(
                     "lock-stolen",
                     "mutual-exclusion",
@@ -32,9 +32,9 @@ final class SynchronizerGates implements Gates {
                     case ACQUIRE -> acquire(context, object, context.now() - lock.getSince() < 100_000_000
                             ? lock : freed(context, object, lock),
                     """),
-                    inStateMachine(LOCK, "implements KindMachine {", """
-                    implements KindMachine {
-                        static LockRow freed(ApplyContext context, ObjectId object, LockRow lock) {
+                    inStateMachine(LOCK, "<LockRow, LockCommand> {", """
+                    <LockRow, LockCommand> {
+                        LockRow freed(ApplyContext context, ObjectId object, LockRow lock) {
                             forceRelease(context, object, lock);
                             return LockOwnership.require(context.rows(), object);
                         }

@@ -16,7 +16,6 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
-import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.cells.CellType;
@@ -25,10 +24,10 @@ import io.holdfast.statemachine.cells.TypedCell.Change;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.ArrayRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
@@ -37,14 +36,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of Array: a fixed number of cells, whose values always fit the typecode of the array. */
-public final class ArrayMachine implements KindMachine {
-    /** Applies a command to an array. */
-    public CommandOutcome apply(ApplyContext context, ArrayCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        ArrayRow row = context.rows().get(Tables.ARRAYS, key(object));
-        if (row == null) {
-            return context.objects().missing(object, Kind.KIND_ARRAY);
-        }
+public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
+    public ArrayMachine() {
+        super(Kind.KIND_ARRAY, Tables.ARRAYS, ArrayCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, ArrayRow row, ArrayCommand command) {
         CellArray array = CellArray.of(context.rows(), object, row);
         return switch (command.getOperationCase()) {
             case SET -> {
@@ -98,11 +96,14 @@ public final class ArrayMachine implements KindMachine {
     private static CommandOutcome setRange(ApplyContext context, CellArray array, ArraySetRange command) {
         String problem = problem(array, command);
         if (problem != null) {
-            return new CommandOutcome.Refused(malformed(problem));
+            return CommandOutcome.malformed(problem);
         }
         Selection selected = Selection.of(command.getSlice(), array.length());
         if (Math.abs(selected.step()) > 1 && selected.span() > Limits.ARRAY_SPAN) {
-            return new CommandOutcome.Refused(tooWide(selected));
+            return CommandOutcome.tooLarge(
+                    "array-span",
+                    "The range has a step and spans " + selected.span() + " cells. A command can write at most "
+                            + Limits.ARRAY_SPAN + ". Write the range in parts.");
         }
         CommandOutcome refusal = array.codec().refusal(command.getCells());
         if (refusal != null) {
@@ -125,15 +126,6 @@ public final class ArrayMachine implements KindMachine {
         return selected == given ? null : "the slice selects " + selected + " cells, but the command has " + given;
     }
 
-    private static Refusal tooWide(Selection selected) {
-        return Refusal.newBuilder()
-                .setCode(RefusalCode.TOO_LARGE)
-                .setBound("array-span")
-                .setDetail("The range has a step and spans " + selected.span() + " cells. A command can write at most "
-                        + Limits.ARRAY_SPAN + ". Write the range in parts.")
-                .build();
-    }
-
     /**
      * Returns the parameters without the initial values, which matter only when the object is created, but with the
      * length.
@@ -151,19 +143,19 @@ public final class ArrayMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         ArrayParameters array = parameters.getArray();
         CellType typecode = CellType.of(array.getTypecode());
         if (typecode == null) {
-            return CellType.unknown(array.getTypecode());
+            return new CommandOutcome.Refused(CellType.unknown(array.getTypecode()));
         }
         long length = length(array);
         if (length < 0 || length > Integer.MAX_VALUE) {
-            return malformed(
+            return CommandOutcome.malformed(
                     "an array must have 0 to " + Integer.MAX_VALUE + " cells, not " + Long.toUnsignedString(length));
         }
         CellCodec codec = new CellCodec(typecode);
-        Refusal misfit = array.hasInitial() ? misfit(codec, array.getInitial(), length) : null;
+        CommandOutcome misfit = array.hasInitial() ? misfit(codec, array.getInitial(), length) : null;
         if (misfit != null) {
             return misfit;
         }
@@ -171,7 +163,7 @@ public final class ArrayMachine implements KindMachine {
                 .setTypecode(array.getTypecode())
                 .setLength(length)
                 .build();
-        context.rows().insert(Tables.ARRAYS, key(object), row);
+        insert(context, object, row);
         if (array.hasInitial()) {
             new ArrayChunks(context.rows(), object, length)
                     .write(context.rows(), new Selection(0, 1, length), codec.encode(array.getInitial()));
@@ -180,29 +172,21 @@ public final class ArrayMachine implements KindMachine {
     }
 
     /** Returns why an array of that length cannot be created with these cells; null if it can. */
-    private static @Nullable Refusal misfit(CellCodec codec, Cells initial, long length) {
+    private static @Nullable CommandOutcome misfit(CellCodec codec, Cells initial, long length) {
         String problem = CellCodec.problem(initial);
         if (problem != null) {
-            return malformed(problem);
+            return CommandOutcome.malformed(problem);
         }
         int given = CellCodec.count(initial);
         if (given != length) {
-            return malformed("the array has " + length + " cells, but " + given + " initial values");
+            return CommandOutcome.malformed("the array has " + length + " cells, but " + given + " initial values");
         }
-        CommandOutcome refusal = codec.refusal(initial);
-        return refusal == null ? null : ((CommandOutcome.Refused) refusal).refusal();
-    }
-
-    private static Refusal malformed(String problem) {
-        return Refusal.newBuilder()
-                .setCode(RefusalCode.INVALID_ARGUMENT)
-                .setDetail("The command is malformed: " + problem + ".")
-                .build();
+        return codec.refusal(initial);
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        context.rows().delete(Tables.ARRAYS, key(object));
+        delete(context, object);
         context.sweeps().add(Contents.ARRAY, object.value());
         return false;
     }
@@ -221,19 +205,15 @@ public final class ArrayMachine implements KindMachine {
 
     /** Answers a query for an array. */
     public Answer.Builder answer(ReadContext context, ArrayQuery query) {
-        return ArrayQueryHandler.answer(context, query);
+        return answer(context, query.getObject(), row -> ArrayQueryHandler.answer(context, row, query));
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        CellArray array = CellArray.of(context.view(), object, context.view().require(Tables.ARRAYS, key(object)));
+    protected void inspect(ReadContext context, ObjectId object, ArrayRow row, Inspection.Builder inspection) {
+        CellArray array = CellArray.of(context.view(), object, row);
         Selection first = new Selection(0, 1, Math.min(array.length(), Limits.INSPECTED_CELLS));
         inspection.setArray(ArrayInspection.newBuilder()
                 .setLength(array.length())
                 .setFirst(array.codec().decode(array.chunks().read(first))));
-    }
-
-    private static Key key(ObjectId object) {
-        return Tables.ARRAYS.key(object.value());
     }
 }

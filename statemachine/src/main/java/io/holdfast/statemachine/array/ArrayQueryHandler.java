@@ -8,23 +8,17 @@ import io.holdfast.protocol.v1.ArrayAnswer;
 import io.holdfast.protocol.v1.ArrayGetRange;
 import io.holdfast.protocol.v1.ArrayPage;
 import io.holdfast.protocol.v1.ArrayQuery;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.ArrayRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.values.Selection;
 
 /** Answers queries for arrays. */
 final class ArrayQueryHandler {
     private ArrayQueryHandler() {}
 
-    static Answer.Builder answer(ReadContext context, ArrayQuery query) {
-        ArrayRow row = context.view().get(Tables.ARRAYS, Tables.ARRAYS.key(query.getObject()));
-        if (row == null) {
-            return QueryRefusals.missing(context, query.getObject(), Kind.KIND_ARRAY);
-        }
+    static Answer.Builder answer(ReadContext context, ArrayRow row, ArrayQuery query) {
         CellArray array = CellArray.of(context.view(), new ObjectId(query.getObject()), row);
         return switch (query.getQuestionCase()) {
             case GET -> get(array, query.getGet().getIndex());

@@ -18,11 +18,12 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.Timeout;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.BarrierLeave;
@@ -38,14 +39,14 @@ import org.jspecify.annotations.Nullable;
  * RoundLifecycle}, {@link BarrierDepartures}). If a party has an action, it first runs the action while the others
  * wait. A party that stops waiting breaks the barrier, except for a round whose action is running.
  */
-public final class BarrierMachine implements KindMachine {
-    /** Applies a command to a barrier. */
-    public CommandOutcome apply(ApplyContext context, BarrierCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        if (context.rows().get(Tables.BARRIERS, key(object)) == null) {
-            return context.objects().missing(object, Kind.KIND_BARRIER);
-        }
-        BarrierRow barrier = require(context, object);
+public final class BarrierMachine extends TypedMachine<BarrierRow, BarrierCommand> {
+    public BarrierMachine() {
+        super(Kind.KIND_BARRIER, Tables.BARRIERS, BarrierCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, BarrierRow stored, BarrierCommand command) {
+        BarrierRow barrier = current(context, object); // the second read is a part of the counted work
         return switch (command.getOperationCase()) {
             case WAIT -> await(context, object, barrier, command.getWait());
             case ACTION_DONE -> actionDone(context, object, barrier, command.getActionDone());
@@ -55,8 +56,7 @@ public final class BarrierMachine implements KindMachine {
         };
     }
 
-    private static CommandOutcome await(
-            ApplyContext context, ObjectId object, BarrierRow barrier, BarrierWait command) {
+    private CommandOutcome await(ApplyContext context, ObjectId object, BarrierRow barrier, BarrierWait command) {
         if (barrier.hasBroken()) {
             return new CommandOutcome.Refused(barrier.getBroken());
         }
@@ -68,14 +68,11 @@ public final class BarrierMachine implements KindMachine {
             return refusal;
         }
         boolean last = RoundLifecycle.isLastParty(barrier);
-        Long timeout = last ? null : timeout(barrier, command);
-        if (timeout != null && timeout == 0) {
+        Timeout timeout = last ? Timeout.NONE : timeout(barrier, command);
+        if (timeout.isZero()) {
             Owner culprit = Sessions.owner(context.rows(), context.session(), command.getOwnerTag());
-            write(
-                    context,
-                    object,
-                    RoundLifecycle.breakFilling(
-                            context, object, barrier, BreakReason.ofParty(culprit, "did not wait")));
+            Refusal reason = BreakReason.ofParty(culprit, "did not wait");
+            write(context, object, RoundLifecycle.breakFilling(context, object, barrier, reason));
             return CommandOutcome.timedOut();
         }
         BarrierWaiter party = BarrierWaiter.newBuilder()
@@ -94,14 +91,13 @@ public final class BarrierMachine implements KindMachine {
         return CommandOutcome.parked();
     }
 
-    private static @Nullable Long timeout(BarrierRow barrier, BarrierWait command) {
-        if (command.hasTimeoutNanos()) {
-            return command.getTimeoutNanos();
-        }
-        return barrier.hasTimeout() ? (Long) barrier.getTimeout() : null;
+    private static Timeout timeout(BarrierRow barrier, BarrierWait command) {
+        return command.hasTimeoutNanos()
+                ? new Timeout(true, command.getTimeoutNanos())
+                : new Timeout(barrier.hasTimeout(), barrier.getTimeout());
     }
 
-    private static CommandOutcome actionDone(
+    private CommandOutcome actionDone(
             ApplyContext context, ObjectId object, BarrierRow barrier, BarrierActionDone command) {
         if (barrier.getRunner() != context.session().value() || barrier.getRound() != command.getRound()) {
             return new CommandOutcome.Refused(
@@ -109,25 +105,22 @@ public final class BarrierMachine implements KindMachine {
         }
         if (command.getFailed()) {
             Owner culprit = Sessions.owner(context.rows(), context.session(), barrier.getRunnerTag());
-            write(
-                    context,
-                    object,
-                    RoundLifecycle.breakAll(
-                            context, object, barrier, BreakReason.ofParty(culprit, "failed to run the action")));
+            Refusal reason = BreakReason.ofParty(culprit, "failed to run the action");
+            write(context, object, RoundLifecycle.breakAll(context, object, barrier, reason));
             return CommandOutcome.acknowledged();
         }
         write(context, object, RoundLifecycle.finishAction(context, object, barrier));
         return RoundLifecycle.passed(barrier.getRunnerArrival());
     }
 
-    private static CommandOutcome reset(ApplyContext context, ObjectId object, BarrierRow barrier) {
+    private CommandOutcome reset(ApplyContext context, ObjectId object, BarrierRow barrier) {
         BarrierRow ended =
                 RoundLifecycle.breakAll(context, object, barrier, BreakReason.of("was reset while others waited"));
         write(context, object, ended.toBuilder().clearBroken().build());
         return CommandOutcome.acknowledged();
     }
 
-    private static CommandOutcome abort(ApplyContext context, ObjectId object, BarrierRow barrier) {
+    private CommandOutcome abort(ApplyContext context, ObjectId object, BarrierRow barrier) {
         if (!barrier.hasBroken()) {
             write(context, object, RoundLifecycle.breakAll(context, object, barrier, BreakReason.of("was aborted")));
         }
@@ -141,7 +134,7 @@ public final class BarrierMachine implements KindMachine {
      */
     @Override
     public boolean cancelWait(ApplyContext context, Waiter waiter) {
-        BarrierRow barrier = require(context, waiter.object());
+        BarrierRow barrier = current(context, waiter.object());
         if (BarrierDepartures.of(barrier, waiter) == null && RoundLifecycle.isPassing(barrier, waiter)) {
             return false;
         }
@@ -153,7 +146,7 @@ public final class BarrierMachine implements KindMachine {
     @Override
     public void endWait(ApplyContext context, Waiter waiter, Waiter.End end) {
         ObjectId object = waiter.object();
-        BarrierRow barrier = require(context, object);
+        BarrierRow barrier = current(context, object);
         BarrierLeave leave = BarrierDepartures.of(barrier, waiter);
         if (leave != null) {
             write(
@@ -187,50 +180,43 @@ public final class BarrierMachine implements KindMachine {
 
     @Override
     public void serveWaiters(ApplyContext context, ObjectId object) {
-        write(context, object, BarrierDepartures.resume(context, object, require(context, object)));
+        write(context, object, BarrierDepartures.resume(context, object, current(context, object)));
     }
 
     @Override
     public boolean releaseHoldings(ApplyContext context, ObjectId object, SessionId session, boolean expired) {
-        BarrierRow barrier = require(context, object);
+        BarrierRow barrier = current(context, object);
         Owner culprit = Sessions.owner(context.rows(), session, barrier.getRunnerTag());
-        write(
-                context,
-                object,
-                RoundLifecycle.breakAll(
-                        context,
-                        object,
-                        barrier,
-                        BreakReason.ofParty(culprit, "ended its session while it ran the action")));
+        Refusal reason = BreakReason.ofParty(culprit, "ended its session while it ran the action");
+        write(context, object, RoundLifecycle.breakAll(context, object, barrier, reason));
         return true;
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         BarrierParameters barrier = parameters.getBarrier();
         if (barrier.getParties() < 1
                 || barrier.getParties() > Limits.WAITERS_PER_OBJECT
                 || barrier.getTimeoutNanos() < 0) {
-            return Refusal.newBuilder()
-                    .setCode(RefusalCode.INVALID_ARGUMENT)
-                    .setDetail("A barrier must have 1 to " + Limits.WAITERS_PER_OBJECT
-                            + " parties, and a timeout of 0 to 2^63-1 nanoseconds.")
-                    .build();
+            return CommandOutcome.refused(
+                    RefusalCode.INVALID_ARGUMENT,
+                    "A barrier must have 1 to " + Limits.WAITERS_PER_OBJECT
+                            + " parties, and a timeout of 0 to 2^63-1 nanoseconds.");
         }
         BarrierRow.Builder row =
                 BarrierRow.newBuilder().setParties(barrier.getParties()).setRounds(object.value());
         if (barrier.hasTimeoutNanos()) {
             row.setTimeout(barrier.getTimeoutNanos());
         }
-        context.rows().insert(Tables.BARRIERS, key(object), row.build());
+        insert(context, object, row.build());
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        BarrierRow barrier = require(context, object);
+        BarrierRow barrier = current(context, object);
         RoundLifecycle.dropRunner(context, object, RoundLifecycle.dropRounds(context, barrier));
-        context.rows().delete(Tables.BARRIERS, key(object));
+        delete(context, object);
         return barrier.getWaiters().getLength() > 0;
     }
 
@@ -250,8 +236,7 @@ public final class BarrierMachine implements KindMachine {
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        BarrierRow barrier = context.view().require(Tables.BARRIERS, key(object));
+    protected void inspect(ReadContext context, ObjectId object, BarrierRow barrier, Inspection.Builder inspection) {
         BarrierInspection.Builder state = BarrierInspection.newBuilder()
                 .setBroken(barrier.hasBroken())
                 .setCause(barrier.getBroken().getDetail())
@@ -268,21 +253,14 @@ public final class BarrierMachine implements KindMachine {
 
     @Override
     public void restoreWaiter(ApplyContext context, Waiter waiter) {
-        BarrierRow barrier = context.rows().get(Tables.BARRIERS, key(waiter.object()));
+        BarrierRow barrier = context.rows()
+                .get(Tables.BARRIERS, Tables.BARRIERS.key(waiter.object().value()));
         if (barrier != null) {
             write(context, waiter.object(), RoundRestoration.withParty(context, barrier, waiter));
         }
     }
 
-    private static BarrierRow require(ApplyContext context, ObjectId object) {
-        return RoundRestoration.current(context, object, context.rows().require(Tables.BARRIERS, key(object)));
-    }
-
-    private static void write(ApplyContext context, ObjectId object, BarrierRow barrier) {
-        context.rows().update(Tables.BARRIERS, key(object), barrier);
-    }
-
-    private static Key key(ObjectId object) {
-        return Tables.BARRIERS.key(object.value());
+    private BarrierRow current(ApplyContext context, ObjectId object) {
+        return RoundRestoration.current(context, object, require(context.rows(), object));
     }
 }

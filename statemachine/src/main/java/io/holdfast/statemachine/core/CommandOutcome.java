@@ -55,8 +55,17 @@ public sealed interface CommandOutcome {
 
     /** Returns the refusal of a command that reached the limit of that name. */
     static CommandOutcome exhausted(String limit, String detail) {
+        return limited(RefusalCode.RESOURCE_EXHAUSTED, limit, detail);
+    }
+
+    /** Returns the refusal of a command that is larger than the limit of that name allows. */
+    static CommandOutcome tooLarge(String limit, String detail) {
+        return limited(RefusalCode.TOO_LARGE, limit, detail);
+    }
+
+    private static CommandOutcome limited(RefusalCode code, String limit, String detail) {
         return new Refused(Refusal.newBuilder()
-                .setCode(RefusalCode.RESOURCE_EXHAUSTED)
+                .setCode(code)
                 .setBound(limit)
                 .setDetail(detail)
                 .build());

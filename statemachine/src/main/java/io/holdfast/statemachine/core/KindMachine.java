@@ -5,7 +5,6 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.statemachine.store.Key;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Descriptor of one kind of object: everything that the state machine needs to know of the kind, beside its commands
- * and queries. A machine has no fields; all its state is in the rows.
+ * and queries. All state of a machine is in the rows. Machines extend {@link TypedMachine}.
  *
  * <p>Methods that only kinds with waiters, holdings, returnable outcomes, timers or contents need throw by default.
  */
@@ -25,7 +24,7 @@ public interface KindMachine {
      * @return the refusal if the parameters are not valid, then nothing is written; null if the row was created
      */
     @Nullable
-    Refusal create(ApplyContext context, ObjectId object, Parameters parameters);
+    CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters);
 
     /**
      * Removes the object's row and releases its references. It leaves contents to {@link Sweeps}, and the waiters to

@@ -75,12 +75,9 @@ public final class ObjectRegistry {
                     RefusalCode.INVALID_ARGUMENT, "The name of the object is empty. It must have at least one byte.");
         }
         if (bytes > Limits.NAME_BYTES) {
-            return new CommandOutcome.Refused(Refusal.newBuilder()
-                    .setCode(RefusalCode.TOO_LARGE)
-                    .setBound("name-bytes")
-                    .setDetail("The name of the object has " + bytes + " bytes. It can have at most "
-                            + Limits.NAME_BYTES + ".")
-                    .build());
+            return CommandOutcome.tooLarge(
+                    "name-bytes",
+                    "The name of the object has " + bytes + " bytes. It can have at most " + Limits.NAME_BYTES + ".");
         }
         return name.startsWith("~")
                 ? CommandOutcome.refused(
@@ -100,10 +97,10 @@ public final class ObjectRegistry {
         if (tooMany != null) {
             return tooMany;
         }
-        Refusal refusal =
+        CommandOutcome refusal =
                 createRows(kind, command.getParameters(), ObjectRow.newBuilder().setReferences(1));
         if (refusal != null) {
-            return new CommandOutcome.Refused(refusal);
+            return refusal;
         }
         ObjectId object = new ObjectId(context.revision());
         addHandle(context.session(), object);
@@ -154,10 +151,10 @@ public final class ObjectRegistry {
         }
     }
 
-    private @Nullable Refusal createRows(Kind kind, Parameters parameters, ObjectRow.Builder row) {
+    private @Nullable CommandOutcome createRows(Kind kind, Parameters parameters, ObjectRow.Builder row) {
         KindMachine machine = context.machine(kind);
         ObjectId object = new ObjectId(context.revision());
-        Refusal refusal = machine.create(context, object, parameters);
+        CommandOutcome refusal = machine.create(context, object, parameters);
         if (refusal == null) {
             row.setKind(kind).setParameters(machine.persistentParameters(parameters));
             context.rows().insert(Tables.OBJECTS, key(object), row.build());
@@ -167,9 +164,10 @@ public final class ObjectRegistry {
 
     private CommandOutcome create(String name, Kind kind, Parameters parameters) {
         ObjectId object = new ObjectId(context.revision());
-        Refusal refusal = createRows(kind, parameters, ObjectRow.newBuilder().setName(name));
+        CommandOutcome refusal =
+                createRows(kind, parameters, ObjectRow.newBuilder().setName(name));
         if (refusal != null) {
-            return new CommandOutcome.Refused(refusal);
+            return refusal;
         }
         NameRow bound = NameRow.newBuilder().setObject(object.value()).build();
         context.rows().insert(Tables.NAMES, Tables.NAMES.key(name), bound);

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
-import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 
@@ -19,13 +17,6 @@ public final class QueryRefusals {
     /** Returns the refusal of a query whose content is not valid. */
     public static Answer.Builder malformed(String problem) {
         return refused(RefusalCode.INVALID_ARGUMENT, "The query is malformed: " + problem + ".");
-    }
-
-    /**
-     * Returns the refusal of a query for an object that does not exist, or is of another kind than {@code expected}.
-     */
-    public static Answer.Builder missing(ReadContext context, long object, Kind expected) {
-        return Answer.newBuilder().setRefused(ObjectRegistry.missing(context, new ObjectId(object), expected));
     }
 
     /** Returns the refusal of a query that a later version has added. */

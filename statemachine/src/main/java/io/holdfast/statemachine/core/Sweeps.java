@@ -2,6 +2,8 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.statemachine.rows.SweepRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
@@ -91,6 +93,17 @@ public final class Sweeps {
             removed.accept(row.key());
         }
         return SweepProgress.after(rows);
+    }
+
+    /** Removes rows with the key {@code object | session}, and the holdings of these sessions. */
+    public SweepProgress removeHolders(Table<?> table, long object, @Nullable Key from, int limit) {
+        ObjectId held = new ObjectId(object);
+        return removeKeys(
+                table,
+                object,
+                from,
+                limit,
+                key -> context.sessions().removeHolding(new SessionId(key.number(1)), held));
     }
 
     /** Returns whether there may be contents to remove. Any thread may call this. */

@@ -114,18 +114,15 @@ public final class WaiterQueues {
         if (instead != null) {
             return instead;
         }
-        parked.accept(park(object, queue, row, timeout.isGiven() ? (Long) timeout.nanos() : null));
+        parked.accept(park(object, queue, row, timeout));
         return CommandOutcome.parked();
     }
 
     /**
-     * Parks the current command at the end of the queue.
-     *
-     * @param row with the owner's tag, and with the fields that the kind needs
-     * @param timeoutNanos null to wait without a timeout
-     * @return the queue with the command, for the row of the object
+     * Parks the current command, and returns the queue with it. Unlike {@link #await} it checks nothing: it is for a
+     * command that changes its object even if its timeout is zero.
      */
-    public WaitQueue park(ObjectId object, WaitQueue queue, WaiterRow.Builder row, @Nullable Long timeoutNanos) {
+    public WaitQueue park(ObjectId object, WaitQueue queue, WaiterRow.Builder row, Timeout timeout) {
         if (!row.hasCondition() && !row.hasBarrier()) { // these take effect when they begin to wait
             row.addAllGuards(context.commandGuards());
         }
@@ -133,7 +130,7 @@ public final class WaiterQueues {
         row.setSession(session.value())
                 .setSequence(context.sequence())
                 .setSince(context.now())
-                .setDeadline(timeoutNanos == null ? 0 : context.timers().deadlineIn(timeoutNanos));
+                .setDeadline(timeout.isGiven() ? context.timers().deadlineIn(timeout.nanos()) : 0);
         context.sessions().countWaiting(session, +1);
         if (Sessions.waiting(context.rows(), session) > Limits.UNREPORTED_WAITS) {
             context.result().addParked(session, context.sequence());

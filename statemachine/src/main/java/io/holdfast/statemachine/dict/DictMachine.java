@@ -22,10 +22,10 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
@@ -39,14 +39,13 @@ import org.jspecify.annotations.Nullable;
  * Rules of Dict: a map in insertion order. An entry has a row under its key, a row under its order that names the key,
  * and, if it expires, a row under its deadline that names the key too.
  */
-public final class DictMachine implements KindMachine {
-    /** Applies a command to a dict. */
-    public CommandOutcome apply(ApplyContext context, DictCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        DictRow dict = context.rows().get(Tables.DICTS, key(object));
-        if (dict == null) {
-            return context.objects().missing(object, Kind.KIND_DICT);
-        }
+public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
+    public DictMachine() {
+        super(Kind.KIND_DICT, Tables.DICTS, DictCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, DictRow dict, DictCommand command) {
         DictEditor entries = new DictEditor(context, object, dict);
         CommandOutcome outcome = apply(context, entries, command);
         entries.releaseReferences();
@@ -201,19 +200,18 @@ public final class DictMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
-        context.rows()
-                .insert(
-                        Tables.DICTS,
-                        key(object),
-                        DictRow.newBuilder().setContents(context.revision()).build());
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
+        insert(
+                context,
+                object,
+                DictRow.newBuilder().setContents(context.revision()).build());
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
         entries(context, object).abandon();
-        context.rows().delete(Tables.DICTS, key(object));
+        delete(context, object);
         return false;
     }
 
@@ -225,14 +223,13 @@ public final class DictMachine implements KindMachine {
         entries.releaseReferences();
     }
 
-    private static DictEditor entries(ApplyContext context, ObjectId object) {
-        return new DictEditor(context, object, context.rows().require(Tables.DICTS, key(object)));
+    private DictEditor entries(ApplyContext context, ObjectId object) {
+        return new DictEditor(context, object, require(context.rows(), object));
     }
 
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        Key all =
-                Tables.DICT_ENTRIES.key(view.require(Tables.DICTS, key(object)).getContents());
+        Key all = Tables.DICT_ENTRIES.key(require(view, object).getContents());
         return ReferencePage.of(
                 view, Tables.DICT_ENTRIES, all, from, limit, row -> ValueRules.references(row.getValue()));
     }
@@ -249,16 +246,11 @@ public final class DictMachine implements KindMachine {
 
     /** Answers a query for a dict. */
     public Answer.Builder answer(ReadContext context, DictQuery query) {
-        return DictQueryHandler.answer(context, query);
+        return answer(context, query.getObject(), row -> DictQueryHandler.answer(context, row, query));
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        inspection.setDict(DictInspection.newBuilder()
-                .setSize(context.view().require(Tables.DICTS, key(object)).getSize()));
-    }
-
-    private static Key key(ObjectId object) {
-        return Tables.DICTS.key(object.value());
+    protected void inspect(ReadContext context, ObjectId object, DictRow dict, Inspection.Builder inspection) {
+        inspection.setDict(DictInspection.newBuilder().setSize(dict.getSize()));
     }
 }

@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.DictEntries;
 import io.holdfast.protocol.v1.DictFound;
 import io.holdfast.protocol.v1.DictPage;
 import io.holdfast.protocol.v1.DictQuery;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Value;
@@ -35,11 +34,7 @@ final class DictQueryHandler {
 
     private DictQueryHandler() {}
 
-    static Answer.Builder answer(ReadContext context, DictQuery query) {
-        DictRow dict = context.view().get(Tables.DICTS, Tables.DICTS.key(query.getObject()));
-        if (dict == null) {
-            return QueryRefusals.missing(context, query.getObject(), Kind.KIND_DICT);
-        }
+    static Answer.Builder answer(ReadContext context, DictRow dict, DictQuery query) {
         return switch (query.getQuestionCase()) {
             case GET -> get(context.view(), dict, query.getGet().getKey());
             case CONTAINS_KEY ->

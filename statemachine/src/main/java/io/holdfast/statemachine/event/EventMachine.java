@@ -11,7 +11,6 @@ import io.holdfast.protocol.v1.EventWait;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.BroadcastMachine;
 import io.holdfast.statemachine.core.CommandOutcome;
@@ -72,7 +71,7 @@ public final class EventMachine extends BroadcastMachine<EventRow, EventCommand>
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         insert(context, object, EventRow.getDefaultInstance());
         return null;
     }

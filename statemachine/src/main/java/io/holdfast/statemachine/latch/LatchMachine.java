@@ -11,7 +11,6 @@ import io.holdfast.protocol.v1.LatchInspection;
 import io.holdfast.protocol.v1.LatchQuery;
 import io.holdfast.protocol.v1.LatchWait;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.BroadcastMachine;
@@ -62,7 +61,7 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
 
     private CommandOutcome trySetCount(ApplyContext context, ObjectId object, LatchRow latch, int count) {
         if (count < 1) {
-            return new CommandOutcome.Refused(outOfRange(count, 1));
+            return outOfRange(count, 1);
         }
         if (latch.getCount() != 0) {
             return CommandOutcome.decided(false);
@@ -71,12 +70,11 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
         return CommandOutcome.decided(true);
     }
 
-    private static Refusal outOfRange(int count, int least) {
-        return Refusal.newBuilder()
-                .setCode(RefusalCode.INVALID_ARGUMENT)
-                .setDetail("The count of the latch is out of range: " + Integer.toUnsignedString(count) + ". Use "
-                        + least + " to " + Integer.MAX_VALUE + ".")
-                .build();
+    private static CommandOutcome outOfRange(int count, int least) {
+        return CommandOutcome.refused(
+                RefusalCode.INVALID_ARGUMENT,
+                "The count of the latch is out of range: " + Integer.toUnsignedString(count) + ". Use " + least + " to "
+                        + Integer.MAX_VALUE + ".");
     }
 
     private CommandOutcome await(ApplyContext context, ObjectId object, LatchRow latch, LatchWait command) {
@@ -97,7 +95,7 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         int count = parameters.getLatch().getCount();
         if (count < 0) {
             return outOfRange(count, 0);

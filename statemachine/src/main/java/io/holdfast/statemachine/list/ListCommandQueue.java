@@ -8,6 +8,7 @@ import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
 import io.holdfast.statemachine.core.ParkedValues;
+import io.holdfast.statemachine.core.Timeout;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.ListRow;
@@ -29,26 +30,21 @@ final class ListCommandQueue {
     ListCommandQueue(ApplyContext context, ObjectId object) {
         this.context = context;
         this.object = object;
-        this.key = ListMachine.key(object);
+        this.key = Tables.LISTS.key(object.value());
     }
 
     /** Parks the current command at the end of the queue, or refuses it. */
     CommandOutcome park(ListRow list, ListCommand command) {
         CommandOutcome refusal = ListMachine.refusal(context, command);
-        if (refusal == null) {
-            refusal = context.waiters().refusal(list.getWaiters());
-        }
         if (refusal != null) {
             return refusal;
         }
-        for (Value value : ParkedValues.of(command)) {
-            context.references().retainAll(value);
-        }
-        WaitQueue waiters = context.waiters()
-                .park(object, list.getWaiters(), WaiterRow.newBuilder().setList(command), null);
-        write(list.toBuilder().setWaiters(waiters));
-        context.serveLater(object);
-        return CommandOutcome.parked();
+        WaiterRow.Builder waiter = WaiterRow.newBuilder().setList(command);
+        return context.waiters().await(object, list.getWaiters(), waiter, Timeout.NONE, longer -> {
+            ParkedValues.of(command).forEach(context.references()::retainAll);
+            write(list.toBuilder().setWaiters(longer));
+            context.serveLater(object);
+        });
     }
 
     /** Continues the first command, then the next one, as long as there is work left. */
@@ -170,6 +166,6 @@ final class ListCommandQueue {
     }
 
     private void write(ListRow.Builder list) {
-        context.rows().update(Tables.LISTS, key, list.build());
+        context.write(Tables.LISTS, object, list.build());
     }
 }

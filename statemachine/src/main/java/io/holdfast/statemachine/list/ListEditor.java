@@ -4,8 +4,6 @@ package io.holdfast.statemachine.list;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.ListReply;
-import io.holdfast.protocol.v1.Refusal;
-import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
@@ -157,7 +155,7 @@ final class ListEditor {
 
     private void write(ListRow.Builder row) {
         list = row.setVersion(context.revision()).build();
-        context.rows().update(Tables.LISTS, Tables.LISTS.key(object.value()), list);
+        context.write(Tables.LISTS, object, list);
     }
 
     private void retain(Value value) {
@@ -186,11 +184,7 @@ final class ListEditor {
     }
 
     private static CommandOutcome tooLarge(String bound, String detail) {
-        return new CommandOutcome.Refused(Refusal.newBuilder()
-                .setCode(RefusalCode.TOO_LARGE)
-                .setBound(bound)
-                .setDetail(detail + " Use several commands.")
-                .build());
+        return CommandOutcome.tooLarge(bound, detail + " Use several commands.");
     }
 
     /** Returns the outcome of a command that has changed the list, or has found nothing to change. */

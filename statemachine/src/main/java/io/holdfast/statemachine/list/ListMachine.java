@@ -12,17 +12,16 @@ import io.holdfast.protocol.v1.ListPop;
 import io.holdfast.protocol.v1.ListQuery;
 import io.holdfast.protocol.v1.ListSet;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ParkedValues;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.WaiterRow;
@@ -38,14 +37,13 @@ import org.jspecify.annotations.Nullable;
  * {@link WholeListCommands} apply commands to many elements. {@link IncrementalCommand} applies commands that take
  * several entries.
  */
-public final class ListMachine implements KindMachine {
-    /** Applies a command to a list. */
-    public CommandOutcome apply(ApplyContext context, ListCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        ListRow list = context.rows().get(Tables.LISTS, key(object));
-        if (list == null) {
-            return context.objects().missing(object, Kind.KIND_LIST);
-        }
+public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
+    public ListMachine() {
+        super(Kind.KIND_LIST, Tables.LISTS, ListCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, ListRow list, ListCommand command) {
         ListCommandQueue waits = new ListCommandQueue(context, object);
         if (list.getWaiters().getLength() > 0) {
             return waits.park(list, command);
@@ -180,32 +178,26 @@ public final class ListMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
-        context.rows()
-                .insert(
-                        Tables.LISTS,
-                        key(object),
-                        ListRow.newBuilder()
-                                .setContents(context.revision())
-                                .setVersion(context.revision())
-                                .build());
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
+        ListRow.Builder list =
+                ListRow.newBuilder().setContents(context.revision()).setVersion(context.revision());
+        insert(context, object, list.build());
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        ListRow list = context.rows().require(Tables.LISTS, key(object));
+        ListRow list = require(context.rows(), object);
         context.sweeps().add(Contents.LIST, list.getContents());
         new ListCommandQueue(context, object).sweepWork(list);
-        context.rows().delete(Tables.LISTS, key(object));
+        delete(context, object);
         return list.getWaiters().getLength() > 0;
     }
 
     /** Traces the values of parked commands, then the elements, because values move only in this direction. */
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        Key elements =
-                Tables.LIST_NODES.key(view.require(Tables.LISTS, key(object)).getContents());
+        Key elements = Tables.LIST_NODES.key(require(view, object).getContents());
         if (!view.isOfFirstRelease()
                 && (from == null || from.compareTo(Tables.WAITERS.key().afterPrefix()) < 0)) {
             Key waiters = Tables.WAITERS.key(object.value());
@@ -223,14 +215,14 @@ public final class ListMachine implements KindMachine {
 
     @Override
     public void releaseContents(ApplyContext context, ObjectId object) {
-        ListRow list = context.rows().require(Tables.LISTS, key(object));
+        ListRow list = require(context.rows(), object);
         ListCommandQueue waits = new ListCommandQueue(context, object);
         waits.sweepWork(list);
         ListRow idle = list.toBuilder()
                 .clearWork()
                 .setCondemned(list.getWaiters().getLength() > 0)
                 .build();
-        context.rows().update(Tables.LISTS, key(object), idle);
+        write(context, object, idle);
         new ListEditor(context, object, idle).clear();
         waits.serve();
     }
@@ -253,16 +245,11 @@ public final class ListMachine implements KindMachine {
 
     /** Answers a query for a list. */
     public Answer.Builder answer(ReadContext context, ListQuery query) {
-        return ListQueryHandler.answer(context, query);
+        return answer(context, query.getObject(), row -> ListQueryHandler.answer(context, row, query));
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        ListRow list = context.view().require(Tables.LISTS, key(object));
+    protected void inspect(ReadContext context, ObjectId object, ListRow list, Inspection.Builder inspection) {
         inspection.setList(ListInspection.newBuilder().setSize(list.getSize()).setBytes(list.getBytes()));
-    }
-
-    static Key key(ObjectId object) {
-        return Tables.LISTS.key(object.value());
     }
 }

@@ -3,7 +3,6 @@ package io.holdfast.statemachine.list;
 
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.ListAnswer;
 import io.holdfast.protocol.v1.ListCount;
 import io.holdfast.protocol.v1.ListCounted;
@@ -20,7 +19,6 @@ import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.list.ListNodes.Leaf;
 import io.holdfast.statemachine.rows.ListRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.values.Selection;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
@@ -32,11 +30,7 @@ final class ListQueryHandler {
 
     private ListQueryHandler() {}
 
-    static Answer.Builder answer(ReadContext context, ListQuery query) {
-        ListRow list = context.view().get(Tables.LISTS, Tables.LISTS.key(query.getObject()));
-        if (list == null) {
-            return QueryRefusals.missing(context, query.getObject(), Kind.KIND_LIST);
-        }
+    static Answer.Builder answer(ReadContext context, ListRow list, ListQuery query) {
         ListNodes nodes = new ListNodes(context.view(), list.getContents());
         return switch (query.getQuestionCase()) {
             case GET -> get(nodes, list, query.getGet().getIndex());

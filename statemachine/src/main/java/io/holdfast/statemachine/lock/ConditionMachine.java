@@ -17,11 +17,11 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
-import io.holdfast.statemachine.core.KindMachine;
-import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
+import io.holdfast.statemachine.core.Timeout;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.ConditionRow;
@@ -40,14 +40,14 @@ import org.jspecify.annotations.Nullable;
  * is notified, times out or is cancelled moves to the queue of the lock. Its command returns when it has the lock
  * again.
  */
-public final class ConditionMachine implements KindMachine {
-    /** Applies a command to a condition. */
-    public CommandOutcome apply(ApplyContext context, ConditionCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        ConditionRow condition = find(context, object);
-        if (condition == null) {
-            return context.objects().missing(object, Kind.KIND_CONDITION);
-        }
+public final class ConditionMachine extends TypedMachine<ConditionRow, ConditionCommand> {
+    public ConditionMachine() {
+        super(Kind.KIND_CONDITION, Tables.CONDITIONS, ConditionCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(
+            ApplyContext context, ObjectId object, ConditionRow condition, ConditionCommand command) {
         LockRow lock = LockOwnership.require(context.rows(), lock(condition));
         CommandOutcome refusal = LockOwnership.notHeldRefusal(context, lock, command.getOwnerTag(), command.getToken());
         if (refusal != null) {
@@ -60,7 +60,7 @@ public final class ConditionMachine implements KindMachine {
         };
     }
 
-    private static CommandOutcome await(
+    private CommandOutcome await(
             ApplyContext context, ObjectId object, ConditionRow condition, LockRow lock, ConditionCommand command) {
         CommandOutcome refusal = context.waiters().refusal(condition.getWaiters());
         if (refusal != null) {
@@ -72,14 +72,10 @@ public final class ConditionMachine implements KindMachine {
                 .setCondition(ConditionWaiter.newBuilder()
                         .setCondition(object.value())
                         .setHolds(lock.getHolds()));
-        Long timeout = wait.hasTimeoutNanos() ? (Long) wait.getTimeoutNanos() : null;
-        write(
-                context,
-                object,
-                condition.toBuilder()
-                        .setWaiters(context.waiters().park(object, condition.getWaiters(), waiter, timeout))
-                        .build());
-        if (timeout != null && timeout == 0) {
+        Timeout timeout = new Timeout(wait.hasTimeoutNanos(), wait.getTimeoutNanos());
+        WaitQueue longer = context.waiters().park(object, condition.getWaiters(), waiter, timeout);
+        write(context, object, condition.toBuilder().setWaiters(longer).build());
+        if (timeout.isZero()) { // it still releases the lock, and waits for it behind the others
             moveToLock(context, context.waiters().waiter(object, context.revision()), How.TIMED_OUT);
         }
         ObjectId lockId = lock(condition);
@@ -88,7 +84,7 @@ public final class ConditionMachine implements KindMachine {
         return CommandOutcome.parked();
     }
 
-    private static CommandOutcome notifyWaiters(
+    private CommandOutcome notifyWaiters(
             ApplyContext context, ObjectId object, ConditionRow condition, ConditionNotify command) {
         long waiting = condition.getWaiters().getLength() - condition.getNotified();
         long count = Math.min(waiting, command.getCount());
@@ -170,8 +166,8 @@ public final class ConditionMachine implements KindMachine {
         Key from = Tables.WAITERS.key(object.value(), condition.getNotifiedTo() + 1);
         Key to = Tables.WAITERS.key(object.value()).afterPrefix();
         for (View.Row<WaiterRow> next : context.rows().scan(Tables.WAITERS, from, to, 1)) {
-            write(
-                    context,
+            context.write(
+                    Tables.CONDITIONS,
                     object,
                     condition.toBuilder()
                             .setNotifiedTo(next.key().number(1))
@@ -194,7 +190,7 @@ public final class ConditionMachine implements KindMachine {
 
     private static void queueAtLock(ApplyContext context, ConditionRow condition, Waiter waiter, How how) {
         WaitQueue rest = context.waiters().leave(condition.getWaiters(), waiter);
-        write(context, waiter.object(), without(condition, waiter, rest));
+        context.write(Tables.CONDITIONS, waiter.object(), without(condition, waiter, rest));
         ObjectId lockId = lock(condition);
         LockRow lock = LockOwnership.require(context.rows(), lockId);
         WaiterRow.Builder moved = waiter.row().toBuilder().setDeadline(0).setCertain(lock.getCertain());
@@ -216,14 +212,14 @@ public final class ConditionMachine implements KindMachine {
     /** Cancels a wait. Returns false if the waiter was notified before. */
     @Override
     public boolean cancelWait(ApplyContext context, Waiter waiter) {
-        boolean isNotified = isNotified(context.rows().require(Tables.CONDITIONS, key(waiter.object())), waiter);
+        boolean isNotified = isNotified(require(context.rows(), waiter.object()), waiter);
         endWait(context, waiter, Waiter.End.CANCELLED);
         return !isNotified;
     }
 
     @Override
     public void endWait(ApplyContext context, Waiter waiter, Waiter.End end) {
-        ConditionRow condition = context.rows().require(Tables.CONDITIONS, key(waiter.object()));
+        ConditionRow condition = require(context.rows(), waiter.object());
         boolean isNotified = isNotified(condition, waiter);
         switch (end) {
             case TIMED_OUT -> moveToLock(context, waiter, isNotified ? How.NOTIFIED : How.TIMED_OUT);
@@ -239,35 +235,31 @@ public final class ConditionMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         ObjectId lock = new ObjectId(parameters.getCondition().getLock());
-        if (context.rows().get(Tables.LOCKS, LockOwnership.key(lock)) == null) {
-            return ObjectRegistry.missing(context.readContext(), lock, Kind.KIND_LOCK);
+        if (LockOwnership.find(context.rows(), lock) == null) {
+            return context.objects().missing(lock, Kind.KIND_LOCK);
         }
         Refusal refusal = context.references().refusal(lock);
         if (refusal != null) {
-            return refusal;
+            return new CommandOutcome.Refused(refusal);
         }
         context.references().retain(lock);
-        context.rows()
-                .insert(
-                        Tables.CONDITIONS,
-                        key(object),
-                        ConditionRow.newBuilder().setLock(lock.value()).build());
+        insert(context, object, ConditionRow.newBuilder().setLock(lock.value()).build());
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        ConditionRow condition = context.rows().require(Tables.CONDITIONS, key(object));
-        context.rows().delete(Tables.CONDITIONS, key(object));
+        ConditionRow condition = require(context.rows(), object);
+        delete(context, object);
         context.references().release(lock(condition));
         return condition.getWaiters().getLength() > 0;
     }
 
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        return ReferencePage.of(List.of(lock(view.require(Tables.CONDITIONS, key(object)))));
+        return ReferencePage.of(List.of(lock(require(view, object))));
     }
 
     @Override
@@ -276,8 +268,8 @@ public final class ConditionMachine implements KindMachine {
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        ConditionRow condition = context.view().require(Tables.CONDITIONS, key(object));
+    protected void inspect(
+            ReadContext context, ObjectId object, ConditionRow condition, Inspection.Builder inspection) {
         inspection.setCondition(ConditionInspection.newBuilder()
                 .setLock(condition.getLock())
                 .setWaiters(WaiterQueues.inspect(context, object, condition.getWaiters())));
@@ -289,10 +281,6 @@ public final class ConditionMachine implements KindMachine {
 
     private static @Nullable ConditionRow find(ApplyContext context, ObjectId object) {
         return context.rows().get(Tables.CONDITIONS, key(object));
-    }
-
-    private static void write(ApplyContext context, ObjectId object, ConditionRow condition) {
-        context.rows().update(Tables.CONDITIONS, key(object), condition);
     }
 
     private static Key key(ObjectId object) {

@@ -13,17 +13,18 @@ import io.holdfast.protocol.v1.LockInspection;
 import io.holdfast.protocol.v1.LockRelease;
 import io.holdfast.protocol.v1.LockReply;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.core.Timeout;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.LockRow;
+import io.holdfast.statemachine.rows.WaitQueue;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Tables;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The token of a grant is its revision. So tokens grow across all locks, and a token is never valid again after the
  * lock was released.
  */
-public final class LockMachine implements KindMachine {
-    /** Applies a command to a lock. */
-    public CommandOutcome apply(ApplyContext context, LockCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        LockRow lock = context.rows().get(Tables.LOCKS, LockOwnership.key(object));
-        if (lock == null) {
-            return context.objects().missing(object, Kind.KIND_LOCK);
-        }
+public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
+    public LockMachine() {
+        super(Kind.KIND_LOCK, Tables.LOCKS, LockCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, LockRow lock, LockCommand command) {
         return switch (command.getOperationCase()) {
             case ACQUIRE -> acquire(context, object, lock, command.getAcquire());
             case RELEASE -> release(context, object, lock, command.getRelease());
@@ -52,7 +52,7 @@ public final class LockMachine implements KindMachine {
         };
     }
 
-    private static CommandOutcome acquire(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
+    private CommandOutcome acquire(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
         if (lock.getReentrant()
                 && LockOwnership.isHolder(lock, context.session().value(), command.getOwnerTag())) {
             return acquireAgain(context, object, lock);
@@ -66,51 +66,40 @@ public final class LockMachine implements KindMachine {
                 return tooMany;
             }
             LockRow granted = LockOwnership.grant(context, object, lock, context.session(), command.getOwnerTag(), 1);
-            LockOwnership.write(context, object, granted);
+            write(context, object, granted);
             return LockOwnership.acquired(context, object, granted, context.revision());
         }
-        if (command.hasTimeoutNanos() && command.getTimeoutNanos() == 0) {
-            return CommandOutcome.timedOut();
+        Timeout timeout = new Timeout(command.hasTimeoutNanos(), command.getTimeoutNanos());
+        CommandOutcome deadlock = !timeout.isGiven() && lock.getRefusesDeadlock()
+                ? DeadlockDetector.refusal(context, object, command.getOwnerTag())
+                : null;
+        if (deadlock != null) {
+            return deadlock;
         }
-        CommandOutcome refusal = waitRefusal(context, object, lock, command);
-        if (refusal != null) {
-            return refusal;
-        }
-        Long timeout = command.hasTimeoutNanos() ? (Long) command.getTimeoutNanos() : null;
-        WaiterRow.Builder waiter =
-                WaiterRow.newBuilder().setTag(command.getOwnerTag()).setCertain(lock.getCertain() && timeout == null);
-        LockOwnership.write(
+        WaiterRow.Builder waiter = WaiterRow.newBuilder()
+                .setTag(command.getOwnerTag())
+                .setCertain(lock.getCertain() && !timeout.isGiven());
+        return park(
                 context,
                 object,
-                lock.toBuilder()
-                        .setWaiters(context.waiters().park(object, lock.getWaiters(), waiter, timeout))
-                        .build());
-        return CommandOutcome.parked();
+                lock.getWaiters(),
+                waiter,
+                timeout,
+                longer -> lock.toBuilder().setWaiters(longer).build());
     }
 
-    private static CommandOutcome acquireAgain(ApplyContext context, ObjectId object, LockRow lock) {
+    private CommandOutcome acquireAgain(ApplyContext context, ObjectId object, LockRow lock) {
         if (lock.getHolds() == Integer.MAX_VALUE) {
             return CommandOutcome.refused(
                     RefusalCode.OUT_OF_RANGE,
                     "The owner has " + Integer.MAX_VALUE + " holds of the lock, which is the limit.");
         }
         LockRow again = lock.toBuilder().setHolds(lock.getHolds() + 1).build();
-        LockOwnership.write(context, object, again);
+        write(context, object, again);
         return LockOwnership.acquired(context, object, again, context.revision());
     }
 
-    private static @Nullable CommandOutcome waitRefusal(
-            ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
-        if (!command.hasTimeoutNanos() && lock.getRefusesDeadlock()) {
-            CommandOutcome deadlock = DeadlockDetector.refusal(context, object, command.getOwnerTag());
-            if (deadlock != null) {
-                return deadlock;
-            }
-        }
-        return context.waiters().refusal(lock.getWaiters());
-    }
-
-    private static CommandOutcome release(ApplyContext context, ObjectId object, LockRow lock, LockRelease command) {
+    private CommandOutcome release(ApplyContext context, ObjectId object, LockRow lock, LockRelease command) {
         CommandOutcome refusal = LockOwnership.notHeldRefusal(context, lock, command.getOwnerTag(), command.getToken());
         if (refusal != null) {
             return refusal;
@@ -118,11 +107,11 @@ public final class LockMachine implements KindMachine {
         LockRow after = lock.getHolds() > 1
                 ? lock.toBuilder().setHolds(lock.getHolds() - 1).build()
                 : LockOwnership.grantNext(context, object, LockOwnership.release(context, object, lock));
-        LockOwnership.write(context, object, after);
+        write(context, object, after);
         return CommandOutcome.acknowledged();
     }
 
-    private static CommandOutcome forceRelease(ApplyContext context, ObjectId object, LockRow lock) {
+    private CommandOutcome forceRelease(ApplyContext context, ObjectId object, LockRow lock) {
         LockForced.Builder forced =
                 LockForced.newBuilder().setWasHeld(!LockOwnership.isFree(lock)).setToken(lock.getToken());
         if (!LockOwnership.isFree(lock) && LockOwnership.isOwned(lock)) {
@@ -132,23 +121,20 @@ public final class LockMachine implements KindMachine {
         if (lock.getClosedUntil() != 0) {
             context.timers().disarm(lock.getClosedUntil(), object, 0);
         }
-        LockOwnership.write(
-                context,
-                object,
-                LockOwnership.grantNext(context, object, LockOwnership.release(context, object, open)));
+        write(context, object, LockOwnership.grantNext(context, object, LockOwnership.release(context, object, open)));
         return new CommandOutcome.Done(
                 Reply.newBuilder().setLock(LockReply.newBuilder().setForced(forced)));
     }
 
     @Override
     public boolean releaseHoldings(ApplyContext context, ObjectId object, SessionId session, boolean expired) {
-        LockRow lock = LockOwnership.release(context, object, LockOwnership.require(context.rows(), object));
+        LockRow lock = LockOwnership.release(context, object, require(context.rows(), object));
         if (expired && lock.getDelay() > 0) {
             long until = context.timers().deadlineIn(lock.getDelay());
             context.timers().arm(until, object, 0);
             lock = lock.toBuilder().setClosedUntil(until).build();
         }
-        LockOwnership.write(context, object, LockOwnership.grantNext(context, object, lock));
+        write(context, object, LockOwnership.grantNext(context, object, lock));
         return true;
     }
 
@@ -159,32 +145,22 @@ public final class LockMachine implements KindMachine {
 
     @Override
     public void serveWaiters(ApplyContext context, ObjectId object) {
-        LockOwnership.write(
-                context,
-                object,
-                LockOwnership.grantNext(context, object, LockOwnership.require(context.rows(), object)));
+        write(context, object, LockOwnership.grantNext(context, object, require(context.rows(), object)));
     }
 
     @Override
     public void onTimer(ApplyContext context, ObjectId object) {
-        LockRow lock = LockOwnership.require(context.rows(), object);
-        LockOwnership.write(
-                context,
-                object,
-                LockOwnership.grantNext(
-                        context, object, lock.toBuilder().setClosedUntil(0).build()));
+        LockRow open =
+                require(context.rows(), object).toBuilder().setClosedUntil(0).build();
+        write(context, object, LockOwnership.grantNext(context, object, open));
     }
 
     @Override
     public void endWait(ApplyContext context, Waiter waiter, Waiter.End end) {
         ObjectId object = waiter.object();
-        LockRow lock = LockOwnership.require(context.rows(), object);
-        LockOwnership.write(
-                context,
-                object,
-                lock.toBuilder()
-                        .setWaiters(context.waiters().end(lock.getWaiters(), waiter, end))
-                        .build());
+        LockRow lock = require(context.rows(), object);
+        WaitQueue rest = context.waiters().end(lock.getWaiters(), waiter, end);
+        write(context, object, lock.toBuilder().setWaiters(rest).build());
         if (waiter.row().getCondition().getHow() == ConditionWoken.How.NOTIFIED) {
             // Its session ended before the client could react to the notification.
             ConditionMachine.notifyNext(
@@ -208,26 +184,22 @@ public final class LockMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
-        Refusal refusal = LockSettings.refusal(parameters);
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
+        CommandOutcome refusal = LockSettings.refusal(parameters);
         if (refusal == null) {
-            context.rows()
-                    .insert(
-                            Tables.LOCKS,
-                            LockOwnership.key(object),
-                            LockSettings.row(LockSettings.persistent(parameters)));
+            insert(context, object, LockSettings.row(LockSettings.persistent(parameters)));
         }
         return refusal;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        LockRow lock = LockOwnership.require(context.rows(), object);
+        LockRow lock = require(context.rows(), object);
         if (lock.getClosedUntil() != 0) {
             context.timers().disarm(lock.getClosedUntil(), object, 0);
         }
         LockOwnership.release(context, object, lock);
-        context.rows().delete(Tables.LOCKS, LockOwnership.key(object));
+        delete(context, object);
         return lock.getWaiters().getLength() > 0;
     }
 
@@ -237,8 +209,7 @@ public final class LockMachine implements KindMachine {
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        LockRow lock = LockOwnership.require(context.view(), object);
+    protected void inspect(ReadContext context, ObjectId object, LockRow lock, Inspection.Builder inspection) {
         LockInspection.Builder state =
                 LockInspection.newBuilder().setWaiters(WaiterQueues.inspect(context, object, lock.getWaiters()));
         if (!LockOwnership.isFree(lock)) {

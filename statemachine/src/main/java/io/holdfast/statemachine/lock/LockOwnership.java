@@ -44,7 +44,7 @@ final class LockOwnership {
     }
 
     static void write(ApplyContext context, ObjectId object, LockRow lock) {
-        context.rows().update(Tables.LOCKS, key(object), lock);
+        context.write(Tables.LOCKS, object, lock);
     }
 
     static boolean isFree(LockRow lock) {
@@ -253,7 +253,7 @@ final class LockOwnership {
         }
     }
 
-    static Key key(ObjectId object) {
+    private static Key key(ObjectId object) {
         return Tables.LOCKS.key(object.value());
     }
 }

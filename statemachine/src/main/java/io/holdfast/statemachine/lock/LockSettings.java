@@ -6,8 +6,8 @@ import io.holdfast.protocol.v1.OnDeadlock;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RLockParameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.rows.LockRow;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class LockSettings {
     }
 
     /** Returns why the parameters are not valid; null if they are. */
-    static @Nullable Refusal refusal(Parameters parameters) {
+    static @Nullable CommandOutcome refusal(Parameters parameters) {
         LockParameters lock = parameters.getLock();
         RLockParameters rlock = parameters.getRlock();
         if (lock.getOwnership() == Ownership.UNRECOGNIZED
@@ -55,11 +55,8 @@ final class LockSettings {
                 : invalid("A lock without an owner cannot refuse deadlocks, because any session may release it.");
     }
 
-    private static Refusal invalid(String detail) {
-        return Refusal.newBuilder()
-                .setCode(RefusalCode.INVALID_ARGUMENT)
-                .setDetail(detail)
-                .build();
+    private static CommandOutcome invalid(String detail) {
+        return CommandOutcome.refused(RefusalCode.INVALID_ARGUMENT, detail);
     }
 
     /** Returns the row of a new lock with {@link #persistent} parameters. */

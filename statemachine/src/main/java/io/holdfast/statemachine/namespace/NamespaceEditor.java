@@ -80,7 +80,7 @@ final class NamespaceEditor {
     }
 
     private void write(NamespaceRow row) {
-        context.rows().update(Tables.NAMESPACES, Tables.NAMESPACES.key(object.value()), row);
+        context.write(Tables.NAMESPACES, object, row);
     }
 
     private static void release(ApplyContext context, NamespaceAttributeRow attribute) {

@@ -15,10 +15,10 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
@@ -27,14 +27,14 @@ import io.holdfast.statemachine.values.ValueRules;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of Namespace: attributes, which are values under names. They are in a table of their own, ordered by name. */
-public final class NamespaceMachine implements KindMachine {
-    /** Applies a command to a namespace. */
-    public CommandOutcome apply(ApplyContext context, NamespaceCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        NamespaceRow namespace = context.rows().get(Tables.NAMESPACES, key(object));
-        if (namespace == null) {
-            return context.objects().missing(object, Kind.KIND_NAMESPACE);
-        }
+public final class NamespaceMachine extends TypedMachine<NamespaceRow, NamespaceCommand> {
+    public NamespaceMachine() {
+        super(Kind.KIND_NAMESPACE, Tables.NAMESPACES, NamespaceCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(
+            ApplyContext context, ObjectId object, NamespaceRow namespace, NamespaceCommand command) {
         NamespaceEditor attributes = new NamespaceEditor(context, object, namespace);
         return switch (command.getOperationCase()) {
             case SET -> set(context, attributes, command.getSet());
@@ -68,28 +68,24 @@ public final class NamespaceMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
-        context.rows()
-                .insert(
-                        Tables.NAMESPACES,
-                        key(object),
-                        NamespaceRow.newBuilder()
-                                .setContents(context.revision())
-                                .build());
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
+        insert(
+                context,
+                object,
+                NamespaceRow.newBuilder().setContents(context.revision()).build());
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
         attributes(context, object).abandon();
-        context.rows().delete(Tables.NAMESPACES, key(object));
+        delete(context, object);
         return false;
     }
 
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        Key all = Tables.NAMESPACE_ATTRIBUTES.key(
-                view.require(Tables.NAMESPACES, key(object)).getContents());
+        Key all = Tables.NAMESPACE_ATTRIBUTES.key(require(view, object).getContents());
         return ReferencePage.of(
                 view, Tables.NAMESPACE_ATTRIBUTES, all, from, limit, row -> ValueRules.references(row.getValue()));
     }
@@ -99,8 +95,8 @@ public final class NamespaceMachine implements KindMachine {
         attributes(context, object).clear();
     }
 
-    private static NamespaceEditor attributes(ApplyContext context, ObjectId object) {
-        return new NamespaceEditor(context, object, context.rows().require(Tables.NAMESPACES, key(object)));
+    private NamespaceEditor attributes(ApplyContext context, ObjectId object) {
+        return new NamespaceEditor(context, object, require(context.rows(), object));
     }
 
     @Override
@@ -110,16 +106,12 @@ public final class NamespaceMachine implements KindMachine {
 
     /** Answers a query for a namespace. */
     public Answer.Builder answer(ReadContext context, NamespaceQuery query) {
-        return NamespaceQueryHandler.answer(context, query);
+        return answer(context, query.getObject(), row -> NamespaceQueryHandler.answer(context, row, query));
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        inspection.setNamespace(NamespaceInspection.newBuilder()
-                .setSize(context.view().require(Tables.NAMESPACES, key(object)).getSize()));
-    }
-
-    private static Key key(ObjectId object) {
-        return Tables.NAMESPACES.key(object.value());
+    protected void inspect(
+            ReadContext context, ObjectId object, NamespaceRow namespace, Inspection.Builder inspection) {
+        inspection.setNamespace(NamespaceInspection.newBuilder().setSize(namespace.getSize()));
     }
 }

@@ -3,7 +3,6 @@ package io.holdfast.statemachine.namespace;
 
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.NamespaceAnswer;
 import io.holdfast.protocol.v1.NamespaceAttribute;
 import io.holdfast.protocol.v1.NamespaceAttributes;
@@ -30,11 +29,7 @@ final class NamespaceQueryHandler {
 
     private NamespaceQueryHandler() {}
 
-    static Answer.Builder answer(ReadContext context, NamespaceQuery query) {
-        NamespaceRow namespace = context.view().get(Tables.NAMESPACES, Tables.NAMESPACES.key(query.getObject()));
-        if (namespace == null) {
-            return QueryRefusals.missing(context, query.getObject(), Kind.KIND_NAMESPACE);
-        }
+    static Answer.Builder answer(ReadContext context, NamespaceRow namespace, NamespaceQuery query) {
         return switch (query.getQuestionCase()) {
             case GET -> get(context.view(), namespace, query.getGet().getName());
             case CONTAINS ->

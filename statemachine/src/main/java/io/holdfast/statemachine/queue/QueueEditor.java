@@ -59,6 +59,10 @@ final class QueueEditor {
      */
     private record Released(ObjectId reference, @Nullable SessionId taker) {}
 
+    QueueEditor(ApplyContext context, ObjectId object, QueueRow row) {
+        this(context, object, row, new ArrayList<>());
+    }
+
     private QueueEditor(ApplyContext context, ObjectId object, QueueRow row, List<Released> released) {
         this.context = context;
         this.object = object;
@@ -68,14 +72,8 @@ final class QueueEditor {
         this.released = released;
     }
 
-    /** Returns the queue; null if there is no queue with that id. */
-    static @Nullable QueueEditor find(ApplyContext context, ObjectId object) {
-        QueueRow row = context.rows().get(Tables.QUEUES, key(object));
-        return row == null ? null : new QueueEditor(context, object, row, new ArrayList<>());
-    }
-
     static QueueEditor require(ApplyContext context, ObjectId object) {
-        return new QueueEditor(context, object, context.rows().require(Tables.QUEUES, key(object)), new ArrayList<>());
+        return new QueueEditor(context, object, context.rows().require(Tables.QUEUES, key(object)));
     }
 
     QueueDeliveries deliveries() {
@@ -103,7 +101,7 @@ final class QueueEditor {
     }
 
     private void write() {
-        context.rows().update(Tables.QUEUES, key(object), row.build());
+        context.write(Tables.QUEUES, object, row.build());
     }
 
     // Items.

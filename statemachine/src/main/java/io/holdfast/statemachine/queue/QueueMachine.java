@@ -28,12 +28,12 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
-import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.Timeout;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.rows.QueueWaiter;
@@ -48,14 +48,14 @@ import org.jspecify.annotations.Nullable;
  * Rules of Queue: items in FIFO order, with consumers that wait while it is empty and producers that wait while it is
  * full. A put command gives its items to the consumers that have waited longest.
  */
-public final class QueueMachine implements KindMachine {
-    /** Applies a command to a queue. */
-    public CommandOutcome apply(ApplyContext context, QueueCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        QueueEditor queue = QueueEditor.find(context, object);
-        if (queue == null) {
-            return context.objects().missing(object, Kind.KIND_QUEUE);
-        }
+public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
+    public QueueMachine() {
+        super(Kind.KIND_QUEUE, Tables.QUEUES, QueueCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, QueueRow row, QueueCommand command) {
+        QueueEditor queue = new QueueEditor(context, object, row);
         CommandOutcome outcome = apply(queue, command);
         if (!(outcome instanceof CommandOutcome.Refused)) {
             queue.settle();
@@ -91,10 +91,7 @@ public final class QueueMachine implements KindMachine {
             queue.append(put.getValuesList());
             return CommandOutcome.acknowledged();
         }
-        if (put.hasTimeoutNanos() && put.getTimeoutNanos() == 0) {
-            return CommandOutcome.timedOut();
-        }
-        Long timeout = put.hasTimeoutNanos() ? (Long) put.getTimeoutNanos() : null;
+        Timeout timeout = new Timeout(put.hasTimeoutNanos(), put.getTimeoutNanos());
         return queue.waits().park(QueueWaiter.newBuilder().setPut(put).build(), put.getOwnerTag(), timeout);
     }
 
@@ -103,12 +100,10 @@ public final class QueueMachine implements KindMachine {
             return CommandOutcome.malformed("it puts no value");
         }
         if (put.getValuesCount() > Limits.BULK_VALUES) {
-            return new CommandOutcome.Refused(Refusal.newBuilder()
-                    .setCode(RefusalCode.TOO_LARGE)
-                    .setBound("bulk-values")
-                    .setDetail("The command has " + put.getValuesCount() + " values. It can have at most "
-                            + Limits.BULK_VALUES + ".")
-                    .build());
+            return CommandOutcome.tooLarge(
+                    "bulk-values",
+                    "The command has " + put.getValuesCount() + " values. It can have at most " + Limits.BULK_VALUES
+                            + ".");
         }
         for (Value value : put.getValuesList()) {
             String problem = ValueRules.problem(value);
@@ -151,10 +146,7 @@ public final class QueueMachine implements KindMachine {
         if (queue.waits().isDrained()) {
             return QueueWaiters.shutDown();
         }
-        if (get.hasTimeoutNanos() && get.getTimeoutNanos() == 0) {
-            return CommandOutcome.timedOut();
-        }
-        Long timeout = get.hasTimeoutNanos() ? (Long) get.getTimeoutNanos() : null;
+        Timeout timeout = new Timeout(get.hasTimeoutNanos(), get.getTimeoutNanos());
         return queue.waits().park(QueueWaiter.newBuilder().setGet(get).build(), get.getOwnerTag(), timeout);
     }
 
@@ -195,10 +187,7 @@ public final class QueueMachine implements KindMachine {
         if (queue.row.getUnfinished() == 0) {
             return CommandOutcome.acknowledged();
         }
-        if (join.hasTimeoutNanos() && join.getTimeoutNanos() == 0) {
-            return CommandOutcome.timedOut();
-        }
-        Long timeout = join.hasTimeoutNanos() ? (Long) join.getTimeoutNanos() : null;
+        Timeout timeout = new Timeout(join.hasTimeoutNanos(), join.getTimeoutNanos());
         return queue.waits().park(QueueWaiter.newBuilder().setJoin(join).build(), join.getOwnerTag(), timeout);
     }
 
@@ -274,7 +263,7 @@ public final class QueueMachine implements KindMachine {
         if (granted.getDelivered()) {
             return;
         }
-        QueueRow row = context.rows().require(Tables.QUEUES, QueueEditor.key(object));
+        QueueRow row = require(context.rows(), object);
         if (row.getState() == State.OPEN && granted.getReferencesCount() == 0) { // nothing else changes for most items
             long inTransit = row.getInTransit() - granted.getItems();
             context.rows()
@@ -312,39 +301,35 @@ public final class QueueMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         QueueParameters queue = parameters.getQueue();
         if (queue.getMaxDeliveries() < 0 || (queue.getDeadLetter() != 0 && queue.getMaxDeliveries() == 0)) {
-            return Refusal.newBuilder()
-                    .setCode(RefusalCode.INVALID_ARGUMENT)
-                    .setDetail("The limit of deliveries must be 0 (no limit) to " + Integer.MAX_VALUE
-                            + ", and a queue with a dead-letter queue must have a limit.")
-                    .build();
+            return CommandOutcome.refused(
+                    RefusalCode.INVALID_ARGUMENT,
+                    "The limit of deliveries must be 0 (no limit) to " + Integer.MAX_VALUE
+                            + ", and a queue with a dead-letter queue must have a limit.");
         }
         if (queue.getDeadLetter() != 0) {
             ObjectId deadLetter = new ObjectId(queue.getDeadLetter());
             if (context.rows().get(Tables.QUEUES, QueueEditor.key(deadLetter)) == null) {
-                return ObjectRegistry.missing(context.readContext(), deadLetter, Kind.KIND_QUEUE);
+                return context.objects().missing(deadLetter, Kind.KIND_QUEUE);
             }
             Refusal refusal = context.references().refusal(deadLetter);
             if (refusal != null) {
-                return refusal;
+                return new CommandOutcome.Refused(refusal);
             }
             context.references().retain(deadLetter);
         }
-        context.rows()
-                .insert(
-                        Tables.QUEUES,
-                        QueueEditor.key(object),
-                        QueueRow.newBuilder()
-                                .setMaxsize(Math.max(0, queue.getMaxsize()))
-                                .setMaxDeliveries(queue.getMaxDeliveries())
-                                .setDeadLetter(queue.getDeadLetter())
-                                .addAllDeadLetterBases(context.access().deadLetterBases(queue.getDeadLetter()))
-                                .setLastOrder(context.usedItemId())
-                                .setContents(context.revision())
-                                .setDeliveries(context.revision())
-                                .build());
+        QueueRow row = QueueRow.newBuilder()
+                .setMaxsize(Math.max(0, queue.getMaxsize()))
+                .setMaxDeliveries(queue.getMaxDeliveries())
+                .setDeadLetter(queue.getDeadLetter())
+                .addAllDeadLetterBases(context.access().deadLetterBases(queue.getDeadLetter()))
+                .setLastOrder(context.usedItemId())
+                .setContents(context.revision())
+                .setDeliveries(context.revision())
+                .build();
+        insert(context, object, row);
         return null;
     }
 
@@ -374,7 +359,7 @@ public final class QueueMachine implements KindMachine {
         return switch (contents) {
             case QUEUE -> QueueTeardown.sweepItems(context, Tables.QUEUE_ITEMS, number, from, limit);
             case QUEUE_DELIVERIES -> QueueTeardown.sweepItems(context, Tables.QUEUE_DELIVERIES, number, from, limit);
-            case QUEUE_CONSUMERS -> QueueTeardown.sweepConsumers(context, number, from, limit);
+            case QUEUE_CONSUMERS -> context.sweeps().removeHolders(Tables.QUEUE_CONSUMERS, number, from, limit);
             default -> throw new IllegalArgumentException("a queue has no " + contents);
         };
     }
@@ -389,11 +374,11 @@ public final class QueueMachine implements KindMachine {
 
     /** Answers a query for a queue. */
     public Answer.Builder answer(ReadContext context, QueueQuery query) {
-        return QueueQueryHandler.answer(context, query);
+        return answer(context, query.getObject(), row -> QueueQueryHandler.answer(context, row, query));
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        inspection.setQueue(QueueQueryHandler.inspect(context, object));
+    protected void inspect(ReadContext context, ObjectId object, QueueRow queue, Inspection.Builder inspection) {
+        inspection.setQueue(QueueQueryHandler.inspect(context, object, queue));
     }
 }

@@ -5,7 +5,6 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.QueueAnswer;
 import io.holdfast.protocol.v1.QueueConsumer;
 import io.holdfast.protocol.v1.QueueFind;
@@ -29,11 +28,7 @@ final class QueueQueryHandler {
 
     private QueueQueryHandler() {}
 
-    static Answer.Builder answer(ReadContext context, QueueQuery query) {
-        QueueRow queue = context.view().get(Tables.QUEUES, Tables.QUEUES.key(query.getObject()));
-        if (queue == null) {
-            return QueryRefusals.missing(context, query.getObject(), Kind.KIND_QUEUE);
-        }
+    static Answer.Builder answer(ReadContext context, QueueRow queue, QueueQuery query) {
         return switch (query.getQuestionCase()) {
             case SIZE -> answer(QueueAnswer.newBuilder().setSize(queue.getSize()));
             case PAGE -> page(context.view(), queue, query.getPage());
@@ -60,8 +55,7 @@ final class QueueQueryHandler {
     }
 
     /** Returns the state of a queue. */
-    static QueueInspection inspect(ReadContext context, ObjectId object) {
-        QueueRow queue = context.view().require(Tables.QUEUES, QueueEditor.key(object));
+    static QueueInspection inspect(ReadContext context, ObjectId object, QueueRow queue) {
         QueueInspection.Builder state = QueueInspection.newBuilder()
                 .setState(queue.getState())
                 .setSize(queue.getSize())

@@ -3,7 +3,6 @@ package io.holdfast.statemachine.queue;
 
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
-import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.QueueInspection.State;
 import io.holdfast.protocol.v1.Reference;
 import io.holdfast.protocol.v1.Value;
@@ -77,7 +76,7 @@ final class QueueTeardown {
                 .setState(State.CLOSED)
                 .setCondemned(true)
                 .build();
-        context.rows().update(Tables.QUEUES, QueueEditor.key(object), empty);
+        context.write(Tables.QUEUES, object, empty);
         QueueEditor.require(context, object).settle();
     }
 
@@ -106,17 +105,6 @@ final class QueueTeardown {
             ApplyContext context, Table<QueueItemRow> table, long number, @Nullable Key from, int limit) {
         return context.sweeps()
                 .remove(table, number, from, limit, row -> context.references().releaseAll(row.getValue()));
-    }
-
-    /** Removes the rows of sessions that had deliveries of a queue that was deleted or cleared. */
-    static SweepProgress sweepConsumers(ApplyContext context, long queue, @Nullable Key from, int limit) {
-        return context.sweeps()
-                .removeKeys(
-                        Tables.QUEUE_CONSUMERS,
-                        queue,
-                        from,
-                        limit,
-                        key -> context.sessions().removeHolding(new SessionId(key.number(1)), new ObjectId(queue)));
     }
 
     /** Adds one more item with that value, so that the sweep releases its reference. */

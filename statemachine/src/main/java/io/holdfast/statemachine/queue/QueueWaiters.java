@@ -6,6 +6,7 @@ import io.holdfast.protocol.v1.QueueInspection.State;
 import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.Timeout;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.QueueWaiter;
@@ -25,17 +26,13 @@ final class QueueWaiters {
         this.queue = queue;
     }
 
-    /** Parks the current command, or refuses it. A timeout of null means no timeout. */
-    CommandOutcome park(QueueWaiter command, long tag, @Nullable Long timeoutNanos) {
-        WaitQueue before = queueOf(command);
-        CommandOutcome refusal = queue.context.waiters().refusal(before);
-        if (refusal != null) {
-            return refusal;
-        }
-        command.getPut().getValuesList().forEach(queue::retain);
+    /** Lets the current command wait, and returns its outcome. */
+    CommandOutcome park(QueueWaiter command, long tag, Timeout timeout) {
         WaiterRow.Builder waiter = WaiterRow.newBuilder().setTag(tag).setQueue(command);
-        set(command, queue.context.waiters().park(queue.object, before, waiter, timeoutNanos));
-        return CommandOutcome.parked();
+        return queue.context.waiters().await(queue.object, queueOf(command), waiter, timeout, longer -> {
+            command.getPut().getValuesList().forEach(queue::retain);
+            set(command, longer);
+        });
     }
 
     /** Ends a wait without a grant, unless its outcome was decided before. */

@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
@@ -24,11 +23,12 @@ import io.holdfast.protocol.v1.SemaphoreReply;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.core.SweepProgress;
+import io.holdfast.statemachine.core.Timeout;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
@@ -46,14 +46,14 @@ import org.jspecify.annotations.Nullable;
  * arrival, so a request for few permits does not overtake a request for many. The available permits never suffice for
  * the first waiter.
  */
-public final class SemaphoreMachine implements KindMachine {
-    /** Applies a command to a semaphore. */
-    public CommandOutcome apply(ApplyContext context, SemaphoreCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        SemaphoreRow semaphore = context.rows().get(Tables.SEMAPHORES, key(object));
-        if (semaphore == null) {
-            return context.objects().missing(object, Kind.KIND_SEMAPHORE);
-        }
+public final class SemaphoreMachine extends TypedMachine<SemaphoreRow, SemaphoreCommand> {
+    public SemaphoreMachine() {
+        super(Kind.KIND_SEMAPHORE, Tables.SEMAPHORES, SemaphoreCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(
+            ApplyContext context, ObjectId object, SemaphoreRow semaphore, SemaphoreCommand command) {
         return switch (command.getOperationCase()) {
             case ACQUIRE -> acquire(context, object, semaphore, command.getAcquire());
             case RELEASE -> release(context, object, semaphore, command.getRelease());
@@ -62,7 +62,7 @@ public final class SemaphoreMachine implements KindMachine {
         };
     }
 
-    private static CommandOutcome acquire(
+    private CommandOutcome acquire(
             ApplyContext context, ObjectId object, SemaphoreRow semaphore, SemaphoreAcquire command) {
         long permits = command.getPermits();
         if (!isValid(permits)) {
@@ -76,32 +76,20 @@ public final class SemaphoreMachine implements KindMachine {
             write(context, object, take(context, object, semaphore, context.session(), permits));
             return granted(context, object, semaphore, context.session(), permits, acquired());
         }
-        if (command.hasTimeoutNanos() && command.getTimeoutNanos() == 0) {
-            return CommandOutcome.timedOut();
-        }
-        if (semaphore.getBounded() && permits > semaphore.getInitial()) {
+        Timeout timeout = new Timeout(command.hasTimeoutNanos(), command.getTimeoutNanos());
+        if (semaphore.getBounded() && permits > semaphore.getInitial() && !timeout.isZero()) { // a try just fails
             return CommandOutcome.refused(
                     RefusalCode.INVALID_ARGUMENT,
                     "The command needs " + permits + " permits, but this bounded semaphore never has more than "
                             + semaphore.getInitial() + ".");
         }
-        CommandOutcome refusal = context.waiters().refusal(semaphore.getWaiters());
-        if (refusal != null) {
-            return refusal;
-        }
-        Long timeout = command.hasTimeoutNanos() ? (Long) command.getTimeoutNanos() : null;
+
         WaiterRow.Builder waiter =
                 WaiterRow.newBuilder().setTag(command.getOwnerTag()).setPermits(permits);
-        write(
-                context,
-                object,
-                semaphore.toBuilder()
-                        .setWaiters(context.waiters().park(object, semaphore.getWaiters(), waiter, timeout))
-                        .build());
-        return CommandOutcome.parked();
+        return park(context, object, semaphore.getWaiters(), waiter, timeout, longer -> withWaiters(semaphore, longer));
     }
 
-    private static CommandOutcome release(
+    private CommandOutcome release(
             ApplyContext context, ObjectId object, SemaphoreRow semaphore, SemaphoreRelease command) {
         long permits = command.getPermits();
         if (!isValid(permits)) {
@@ -115,19 +103,13 @@ public final class SemaphoreMachine implements KindMachine {
                             + " more it would exceed its limit of " + max + ". No permit was released.");
         }
         SemaphoreRow after = reduceHolding(context, object, semaphore, context.session(), permits);
-        write(
-                context,
-                object,
-                serve(
-                        context,
-                        object,
-                        after.toBuilder()
-                                .setAvailable(after.getAvailable() + permits)
-                                .build()));
+        SemaphoreRow released =
+                after.toBuilder().setAvailable(after.getAvailable() + permits).build();
+        write(context, object, serve(context, object, released));
         return CommandOutcome.acknowledged();
     }
 
-    private static CommandOutcome drain(ApplyContext context, ObjectId object, SemaphoreRow semaphore) {
+    private CommandOutcome drain(ApplyContext context, ObjectId object, SemaphoreRow semaphore) {
         long permits = semaphore.getWaiters().getLength() == 0 ? semaphore.getAvailable() : 0;
         if (permits > 0) {
             write(context, object, take(context, object, semaphore, context.session(), permits));
@@ -187,7 +169,7 @@ public final class SemaphoreMachine implements KindMachine {
         WaitQueue rest = stale == null
                 ? context.waiters().end(semaphore.getWaiters(), first, Waiter.End.SESSION_ENDED)
                 : context.waiters().end(semaphore.getWaiters(), first, stale);
-        return semaphore.toBuilder().setWaiters(rest).build();
+        return withWaiters(semaphore, rest);
     }
 
     private static SemaphoreRow grant(ApplyContext context, ObjectId object, SemaphoreRow semaphore, Waiter first) {
@@ -195,9 +177,7 @@ public final class SemaphoreMachine implements KindMachine {
         long permits = first.row().getPermits();
         SemaphoreRow taken = take(context, object, semaphore, first.session(), permits);
         CommandOutcome outcome = granted(context, object, semaphore, first.session(), permits, acquired());
-        return taken.toBuilder()
-                .setWaiters(context.waiters().grant(taken.getWaiters(), first, outcome))
-                .build();
+        return withWaiters(taken, context.waiters().grant(taken.getWaiters(), first, outcome));
     }
 
     private static SemaphoreRow take(
@@ -246,12 +226,12 @@ public final class SemaphoreMachine implements KindMachine {
 
     @Override
     public void serveWaiters(ApplyContext context, ObjectId object) {
-        write(context, object, serve(context, object, context.rows().require(Tables.SEMAPHORES, key(object))));
+        write(context, object, serve(context, object, require(context.rows(), object)));
     }
 
     @Override
     public boolean releaseHoldings(ApplyContext context, ObjectId object, SessionId session, boolean expired) {
-        SemaphoreRow semaphore = context.rows().require(Tables.SEMAPHORES, key(object));
+        SemaphoreRow semaphore = require(context.rows(), object);
         SemaphoreHolderRow held = context.rows().require(Tables.SEMAPHORE_HOLDERS, holderKey(object, session));
         context.rows().delete(Tables.SEMAPHORE_HOLDERS, holderKey(object, session));
         SemaphoreRow.Builder after = semaphore.toBuilder().setHolders(semaphore.getHolders() - 1);
@@ -261,7 +241,7 @@ public final class SemaphoreMachine implements KindMachine {
 
     @Override
     public void takeBack(ApplyContext context, ObjectId object, SessionId session, Reply reply) {
-        SemaphoreRow semaphore = context.rows().require(Tables.SEMAPHORES, key(object));
+        SemaphoreRow semaphore = require(context.rows(), object);
         returnPermits(
                 context, object, semaphore.toBuilder(), reply.getReturnable().getPermits());
     }
@@ -269,8 +249,7 @@ public final class SemaphoreMachine implements KindMachine {
     /**
      * Returns the permits of an ending session. Another session may have released them before, so the limit applies.
      */
-    private static void returnPermits(
-            ApplyContext context, ObjectId object, SemaphoreRow.Builder semaphore, long permits) {
+    private void returnPermits(ApplyContext context, ObjectId object, SemaphoreRow.Builder semaphore, long permits) {
         long max = semaphore.getBounded() ? semaphore.getInitial() : Integer.MAX_VALUE;
         semaphore.setAvailable(Math.min(max, semaphore.getAvailable() + permits));
         write(context, object, serve(context, object, semaphore.build()));
@@ -279,59 +258,46 @@ public final class SemaphoreMachine implements KindMachine {
     @Override
     public void endWait(ApplyContext context, Waiter waiter, Waiter.End end) {
         ObjectId object = waiter.object();
-        SemaphoreRow semaphore = context.rows().require(Tables.SEMAPHORES, key(object));
-        SemaphoreRow after = semaphore.toBuilder()
-                .setWaiters(context.waiters().end(semaphore.getWaiters(), waiter, end))
-                .build();
+        SemaphoreRow semaphore = require(context.rows(), object);
+        SemaphoreRow after = withWaiters(semaphore, context.waiters().end(semaphore.getWaiters(), waiter, end));
         // The permits may suffice for the waiters behind it.
         write(context, object, serve(context, object, after));
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         SemaphoreParameters semaphore = parameters.getSemaphore();
         if (semaphore.getPermits() < 0
                 || semaphore.getPermits() > Integer.MAX_VALUE
                 || semaphore.getOwnership() == Ownership.UNRECOGNIZED) {
-            return Refusal.newBuilder()
-                    .setCode(RefusalCode.INVALID_ARGUMENT)
-                    .setDetail("A semaphore must have 0 to " + Integer.MAX_VALUE
-                            + " permits, and the ownership SESSION or NONE.")
-                    .build();
+            return CommandOutcome.refused(
+                    RefusalCode.INVALID_ARGUMENT,
+                    "A semaphore must have 0 to " + Integer.MAX_VALUE + " permits, and the ownership SESSION or NONE.");
         }
-        context.rows()
-                .insert(
-                        Tables.SEMAPHORES,
-                        key(object),
-                        SemaphoreRow.newBuilder()
-                                .setInitial(semaphore.getPermits())
-                                .setBounded(semaphore.getBounded())
-                                .setOwnership(semaphore.getOwnership())
-                                .setAvailable(semaphore.getPermits())
-                                .build());
+        SemaphoreRow row = SemaphoreRow.newBuilder()
+                .setInitial(semaphore.getPermits())
+                .setBounded(semaphore.getBounded())
+                .setOwnership(semaphore.getOwnership())
+                .setAvailable(semaphore.getPermits())
+                .build();
+        insert(context, object, row);
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        SemaphoreRow semaphore = context.rows().require(Tables.SEMAPHORES, key(object));
+        SemaphoreRow semaphore = require(context.rows(), object);
         if (semaphore.getHolders() > 0) {
             context.sweeps().add(Contents.SEMAPHORE_HOLDERS, object.value());
         }
-        context.rows().delete(Tables.SEMAPHORES, key(object));
+        delete(context, object);
         return semaphore.getWaiters().getLength() > 0;
     }
 
     /** Removes the permits that sessions held of a deleted semaphore. */
     @Override
     public SweepProgress sweep(ApplyContext context, Contents contents, long object, @Nullable Key from, int limit) {
-        return context.sweeps()
-                .removeKeys(
-                        Tables.SEMAPHORE_HOLDERS,
-                        object,
-                        from,
-                        limit,
-                        key -> context.sessions().removeHolding(new SessionId(key.number(1)), new ObjectId(object)));
+        return context.sweeps().removeHolders(Tables.SEMAPHORE_HOLDERS, object, from, limit);
     }
 
     @Override
@@ -343,8 +309,8 @@ public final class SemaphoreMachine implements KindMachine {
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        SemaphoreRow semaphore = context.view().require(Tables.SEMAPHORES, key(object));
+    protected void inspect(
+            ReadContext context, ObjectId object, SemaphoreRow semaphore, Inspection.Builder inspection) {
         SemaphoreInspection.Builder state = SemaphoreInspection.newBuilder()
                 .setAvailable(semaphore.getAvailable())
                 .setHoldersTotal(semaphore.getHolders())
@@ -377,12 +343,8 @@ public final class SemaphoreMachine implements KindMachine {
         return semaphore.getOwnership() == Ownership.OWNERSHIP_SESSION;
     }
 
-    private static void write(ApplyContext context, ObjectId object, SemaphoreRow semaphore) {
-        context.rows().update(Tables.SEMAPHORES, key(object), semaphore);
-    }
-
-    private static Key key(ObjectId object) {
-        return Tables.SEMAPHORES.key(object.value());
+    private static SemaphoreRow withWaiters(SemaphoreRow semaphore, WaitQueue waiters) {
+        return semaphore.toBuilder().setWaiters(waiters).build();
     }
 
     private static Key holderKey(ObjectId object, SessionId session) {

@@ -6,7 +6,6 @@ import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.ValueAnswer;
@@ -20,28 +19,25 @@ import io.holdfast.statemachine.cells.TypedCell;
 import io.holdfast.statemachine.cells.TypedCell.Change;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
-import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.ValueRow;
-import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of Value: one cell, whose value always fits its typecode. */
-public final class ValueMachine implements KindMachine {
-    /** Applies a command to a value. */
-    public CommandOutcome apply(ApplyContext context, ValueCommand command) {
-        ObjectId object = new ObjectId(command.getObject());
-        ValueRow cell = context.rows().get(Tables.VALUES, key(object));
-        if (cell == null) {
-            return context.objects().missing(object, Kind.KIND_VALUE);
-        }
+public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
+    public ValueMachine() {
+        super(Kind.KIND_VALUE, Tables.VALUES, ValueCommand::getObject);
+    }
+
+    @Override
+    protected CommandOutcome apply(ApplyContext context, ObjectId object, ValueRow cell, ValueCommand command) {
         Change change = change(cell, command);
         if (change.update() != null) {
-            ValueRow changed = cell.toBuilder().setValue(change.update()).build();
-            context.rows().update(Tables.VALUES, key(object), changed);
+            write(context, object, cell.toBuilder().setValue(change.update()).build());
         }
         return change.outcome();
     }
@@ -68,14 +64,10 @@ public final class ValueMachine implements KindMachine {
 
     /** Answers a query for a value. */
     public Answer.Builder answer(ReadContext context, ValueQuery query) {
-        ValueRow cell = context.view().get(Tables.VALUES, Tables.VALUES.key(query.getObject()));
-        if (cell == null) {
-            return QueryRefusals.missing(context, query.getObject(), Kind.KIND_VALUE);
-        }
-        return switch (query.getQuestionCase()) {
+        return answer(context, query.getObject(), cell -> switch (query.getQuestionCase()) {
             case GET -> Answer.newBuilder().setValue(ValueAnswer.newBuilder().setValue(cell.getValue()));
             case QUESTION_NOT_SET -> QueryRefusals.unsupported();
-        };
+        });
     }
 
     /** Returns the parameters without the initial value, which matters only when the object is created. */
@@ -87,30 +79,24 @@ public final class ValueMachine implements KindMachine {
     }
 
     @Override
-    public @Nullable Refusal create(ApplyContext context, ObjectId object, Parameters parameters) {
+    public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         String name = parameters.getValue().getTypecode();
         CellType typecode = CellType.of(name);
         if (typecode == null) {
-            return CellType.unknown(name);
+            return new CommandOutcome.Refused(CellType.unknown(name));
         }
         Fitted initial = typecode.fit(parameters.getValue().getInitial());
         if (initial.value() == null) {
-            return ((CommandOutcome.Refused) initial.refusal()).refusal();
+            return initial.refusal();
         }
-        context.rows()
-                .insert(
-                        Tables.VALUES,
-                        key(object),
-                        ValueRow.newBuilder()
-                                .setTypecode(name)
-                                .setValue(initial.value())
-                                .build());
+        ValueRow.Builder row = ValueRow.newBuilder().setTypecode(name).setValue(initial.value());
+        insert(context, object, row.build());
         return null;
     }
 
     @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        context.rows().delete(Tables.VALUES, key(object));
+        delete(context, object);
         return false;
     }
 
@@ -120,12 +106,7 @@ public final class ValueMachine implements KindMachine {
     }
 
     @Override
-    public void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection) {
-        ValueRow cell = context.view().require(Tables.VALUES, key(object));
+    protected void inspect(ReadContext context, ObjectId object, ValueRow cell, Inspection.Builder inspection) {
         inspection.setValue(ValueInspection.newBuilder().setValue(cell.getValue()));
-    }
-
-    private static Key key(ObjectId object) {
-        return Tables.VALUES.key(object.value());
     }
 }

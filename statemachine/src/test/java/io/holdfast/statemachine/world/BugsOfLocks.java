@@ -32,8 +32,8 @@ final class BugsOfLocks {
                         "a lock is not granted to a waiter after its lock delay",
                         Invariant.NO_LOST_WAKE_UP,
                         "lock/LockMachine.java",
-                        "LockOwnership.grantNext(context, object, lock.toBuilder().setClosedUntil(0).build())",
-                        "lock.toBuilder().setClosedUntil(0).build()"),
+                        "LockOwnership.grantNext(context, object, open)",
+                        "open"),
                 SeededBug.of(
                         "the lock delay is ignored when the holder expires",
                         Invariant.SEMANTICS,
@@ -99,7 +99,7 @@ final class BugsOfLocks {
                         "waits with a timeout count in the search for deadlocks",
                         Invariant.DEADLOCKS,
                         "lock/LockMachine.java",
-                        "lock.getCertain() && timeout == null",
+                        "lock.getCertain() && !timeout.isGiven()",
                         "lock.getCertain()"));
     }
 }
