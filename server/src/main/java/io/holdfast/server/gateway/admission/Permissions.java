@@ -43,7 +43,8 @@ public final class Permissions {
         this.removals = new RemovalAudit(security.audit());
     }
 
-    private Policy policy() {
+    /** Returns the access rules of the leader; open ones if this node does not lead. */
+    public Policy policy() {
         LeaderTerm term = leadership.current();
         return term == null ? Policy.OPEN : term.kernel().policy();
     }

@@ -13,6 +13,12 @@ public record WindowShare(Window window, long cost) {
         WindowShare take(long cost);
 
         void release(long cost);
+
+        /**
+         * Returns whether the stream has ended and its credentials are no longer valid. A true result never changes, so
+         * the commands that are dropped leave no gap. Only the thread that appends calls this method.
+         */
+        boolean isRevoked();
     }
 
     /** Releases the share, because the request was applied. From then on, the actual size of its result counts. */

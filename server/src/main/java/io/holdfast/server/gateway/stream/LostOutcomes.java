@@ -8,8 +8,6 @@ import io.holdfast.protocol.v1.Hello;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.LeaderTerm;
-import io.holdfast.statemachine.log.AcknowledgeOutcomes;
-import io.holdfast.statemachine.log.LogItem;
 import java.util.List;
 
 /** Acknowledges the outcomes of a lost session that its client has received, so that its end does not return them. */
@@ -33,11 +31,7 @@ final class LostOutcomes {
         if (term.leases().hasSecret(lost, hello.getLostSession().getSecret())
                 && (user == 0 || stream.identity.mayOwn(user, term.kernel().policy()))) {
             for (List<Long> some : Lists.partition(hello.getLostReceivedList(), Limits.ACKNOWLEDGED_PER_COMMAND)) {
-                AcknowledgeOutcomes.Builder item = AcknowledgeOutcomes.newBuilder()
-                        .setSession(lost.value())
-                        .addAllSequences(some);
-                batcher.add(GatewayRequest.Append.of(
-                        LogItem.newBuilder().setAcknowledge(item).build()));
+                batcher.add(GatewayRequest.Append.of(LogItems.acknowledge(lost, some)));
             }
         }
         return true;

@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.stream;
 
+import com.google.common.collect.Lists;
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.EntryPace;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.LeaderTerm;
+import io.holdfast.server.gateway.log.WindowShare;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.store.StoreException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +70,12 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     @Override
     public void add(GatewayRequest request) {
         if (request instanceof GatewayRequest.Append append) {
-            entry.addItems(append.item());
+            WindowShare share = append.share();
+            if (share != null && share.window().isRevoked()) {
+                addOnlyAcknowledgements(append.item());
+            } else {
+                entry.addItems(append.item());
+            }
         } else if (request instanceof GatewayRequest.SessionOpening opening) {
             if (opening.begin().getAsBoolean()) {
                 entry.addItems(opening.item());
@@ -79,6 +89,21 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
             callbacks.add(callback);
         } else {
             reads.add(new PositionedRequest(entry.getItemsCount(), request));
+        }
+    }
+
+    /**
+     * Drops an item of a stream whose credentials were revoked. A client with newer ones sends it again. Its
+     * acknowledgements stay, because the end of the session must not take back items that the client has.
+     */
+    private void addOnlyAcknowledgements(LogItem item) {
+        if (item.hasAcknowledge()) {
+            entry.addItems(item);
+        }
+        SessionCommand command = item.getCommand();
+        for (List<Long> some :
+                Lists.partition(command.getCommand().getAcknowledgedList(), Limits.ACKNOWLEDGED_PER_COMMAND)) {
+            entry.addItems(LogItems.acknowledge(new SessionId(command.getSession()), some));
         }
     }
 

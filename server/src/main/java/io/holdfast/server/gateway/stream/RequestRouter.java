@@ -19,7 +19,6 @@ import io.holdfast.server.gateway.log.OutcomeLookup;
 import io.holdfast.server.gateway.log.WindowShare;
 import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.core.ReadContext;
-import io.holdfast.statemachine.log.AcknowledgeOutcomes;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
 import java.util.List;
@@ -62,7 +61,7 @@ final class RequestRouter implements RequestWindow.Target {
 
     @Override
     public void closeSession(WindowShare share) {
-        batcher.add(GatewayRequest.Append.of(SessionHandshake.closeItem(session()), share));
+        batcher.add(GatewayRequest.Append.of(LogItems.close(session()), share));
     }
 
     @Override
@@ -97,6 +96,11 @@ final class RequestRouter implements RequestWindow.Target {
     @Override
     public long unsentBytes() {
         return stream.unsentBytes();
+    }
+
+    @Override
+    public boolean isValid() {
+        return stream.identity.isValid(permissions.policy());
     }
 
     @Override
@@ -162,12 +166,7 @@ final class RequestRouter implements RequestWindow.Target {
                     false);
             return;
         }
-        LogItem item = LogItem.newBuilder()
-                .setAcknowledge(AcknowledgeOutcomes.newBuilder()
-                        .setSession(session.value())
-                        .addAllSequences(sequences))
-                .build();
-        batcher.addLazily(GatewayRequest.Append.of(item, share));
+        batcher.addLazily(GatewayRequest.Append.of(LogItems.acknowledge(session, sequences), share));
     }
 
     /**

@@ -53,6 +53,9 @@ final class RequestWindow implements WindowShare.Window {
         /** Returns the bytes of results that the client has not read. */
         long unsentBytes();
 
+        /** Returns whether the credentials of the stream are still valid. */
+        boolean isValid();
+
         /** Reports that a request could not be forwarded. */
         void failed(RuntimeException failure);
     }
@@ -72,6 +75,7 @@ final class RequestWindow implements WindowShare.Window {
     private final AtomicInteger calls = new AtomicInteger();
 
     private volatile boolean closed;
+    private boolean revoked;
 
     RequestWindow(Target target, ResultSizes sizes, AtomicLong allWaitingBytes) {
         this.target = target;
@@ -190,6 +194,12 @@ final class RequestWindow implements WindowShare.Window {
         if (!waiting.isEmpty()) {
             pump();
         }
+    }
+
+    @Override
+    public boolean isRevoked() {
+        revoked = revoked || (closed && !target.isValid());
+        return revoked;
     }
 
     /** Drops the requests that wait, and all that are added later, except for their acknowledgements. */

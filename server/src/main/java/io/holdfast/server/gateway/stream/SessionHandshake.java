@@ -20,7 +20,6 @@ import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Sessions;
-import io.holdfast.statemachine.log.CloseSession;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.rows.SessionRow;
@@ -175,7 +174,7 @@ final class SessionHandshake {
             before.stream().refuse("The client has a newer connection that waits for its session.", true);
         }
         if (!row.getEnding()) {
-            batcher.add(GatewayRequest.Append.of(closeItem(lost)));
+            batcher.add(GatewayRequest.Append.of(LogItems.close(lost)));
         }
     }
 
@@ -292,15 +291,8 @@ final class SessionHandshake {
         term.leases().restore(session, row, System.nanoTime());
         if (stream != null) {
             // The client has not received the session's id, and cannot resume it.
-            batcher.add(GatewayRequest.Append.of(closeItem(session)));
+            batcher.add(GatewayRequest.Append.of(LogItems.close(session)));
         }
-    }
-
-    /** Returns the item that closes a session. */
-    static LogItem closeItem(SessionId session) {
-        return LogItem.newBuilder()
-                .setClose(CloseSession.newBuilder().setSession(session.value()))
-                .build();
     }
 
     /** Ends the streams whose credentials are no longer valid. Any thread may call this method. */

@@ -42,6 +42,7 @@ class RequestWindowTest {
     private final Deque<WindowShare> shares = new ArrayDeque<>();
     private final List<Long> acknowledged = new ArrayList<>();
     private boolean hasRoom = true;
+    private boolean isValid;
     private long unsent;
     private RuntimeException fault;
     private final List<RuntimeException> faults = new ArrayList<>();
@@ -72,6 +73,11 @@ class RequestWindowTest {
         @Override
         public long unsentBytes() {
             return unsent;
+        }
+
+        @Override
+        public boolean isValid() {
+            return isValid;
         }
 
         @Override
@@ -221,6 +227,15 @@ class RequestWindowTest {
         assertThat(forwarded).hasSize(before);
         assertThat(all).hasValue(0);
         assertThat(intake.isEmpty()).isTrue();
+    }
+
+    @Test
+    void revocation_beginsWithTheEndOfTheStream_andIsFinal() {
+        assertThat(intake.isRevoked()).isFalse();
+        intake.close();
+        assertThat(intake.isRevoked()).isTrue();
+        isValid = true;
+        assertThat(intake.isRevoked()).as("a later command would follow a gap").isTrue();
     }
 
     @Test
