@@ -121,8 +121,9 @@ class HeapBugsIT {
                         "of limits.unsent-bytes",
                         inServer(
                                 "gateway/stream/FlowControl.java",
-                                "unsentBytes.get() > limits.unsentBytes()",
-                                "unsentBytes.get() < 0")),
+                                "totals.unsent().get() > limits.unsentBytes()",
+                                "totals.unsent().get() < 0"),
+                        inServer("gateway/stream/RequestWindow.java", "WINDOW_BYTES / 16", "WINDOW_BYTES")),
                 BrokenBound.of(
                         "the streams without a message",
                         MUTE,

@@ -5,14 +5,15 @@ package io.holdfast.server.gateway.log;
  * Share of the window of its stream that one request uses until it is applied.
  *
  * @param cost bytes of the request, and the estimated bytes of its result
+ * @param largeResult the estimated bytes of its result if it is large; else 0
  */
-public record WindowShare(Window window, long cost) {
+public record WindowShare(Window window, long cost, int largeResult) {
     /** Window that limits the requests of one stream. */
     public interface Window {
         /** Takes a share, even if the window is full. */
-        WindowShare take(long cost);
+        WindowShare take(long cost, int largeResult);
 
-        void release(long cost);
+        void release(WindowShare share);
 
         /**
          * Returns whether the stream has ended and its credentials are no longer valid. A true result never changes, so
@@ -23,11 +24,11 @@ public record WindowShare(Window window, long cost) {
 
     /** Releases the share, because the request was applied. From then on, the actual size of its result counts. */
     public void release() {
-        window.release(cost);
+        window.release(this);
     }
 
     /** Returns another share of the same cost, which must be released too. */
     public WindowShare copy() {
-        return window.take(cost);
+        return window.take(cost, largeResult);
     }
 }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Limits the memory of all streams of a node: requests that wait, and results that clients have not read. */
@@ -33,18 +32,19 @@ final class FlowControl {
     private final Batcher batcher;
     private final Set<SessionStream> open = ConcurrentHashMap.newKeySet();
     private final Set<SessionStream> paused = ConcurrentHashMap.newKeySet();
-    private final AtomicLong waitingBytes = new AtomicLong();
-    private final AtomicLong unsentBytes = new AtomicLong();
+    private final RequestWindow.Totals totals;
 
     FlowControl(NodeConfig.Limits limits, Batcher batcher) {
         this.limits = limits;
         this.batcher = batcher;
+        this.totals = new RequestWindow.Totals(limits.unsentBytes());
     }
 
     /** Registers the gauges of the limits. */
     void watch(LimitMetrics metrics) {
         metrics.watch(QUEUED, limits.queuedBytes(), this, FlowControl::queuedBytes);
-        metrics.watch(UNSENT, limits.unsentBytes(), this, flow -> flow.unsentBytes.get());
+        metrics.watch(
+                UNSENT, limits.unsentBytes(), this, flow -> flow.totals.unsent().get());
         metrics.watch(UNSENT_PER_STREAM, UNSENT_BYTES_PER_STREAM, this, FlowControl::mostUnsentBytes);
     }
 
@@ -65,19 +65,13 @@ final class FlowControl {
         paused.remove(stream);
     }
 
-    /** Returns the counter of the bytes of requests that wait in all streams. */
-    AtomicLong waitingBytes() {
-        return waitingBytes;
-    }
-
-    /** Returns the counter of the bytes of results that clients have not read. */
-    AtomicLong unsentBytes() {
-        return unsentBytes;
+    RequestWindow.Totals totals() {
+        return totals;
     }
 
     /** Returns the bytes of requests that the node holds and that are in no entry yet. */
     long queuedBytes() {
-        return waitingBytes.get() + batcher.queuedBytes();
+        return totals.waiting().get() + batcher.queuedBytes();
     }
 
     /** Returns the number of streams that are not read, because they or the node hold too many requests. */
@@ -142,7 +136,7 @@ final class FlowControl {
 
     /** Ends the largest streams of the user with the most unsent results, down to {@code limits.unsent-bytes}. */
     void endSlowReaders() {
-        while (unsentBytes.get() > limits.unsentBytes()) {
+        while (totals.unsent().get() > limits.unsentBytes()) {
             Map<Long, Long> ofUsers = new HashMap<>();
             open.forEach(stream -> ofUsers.merge(stream.identity.caller().user(), stream.unsentBytes(), Long::sum));
             Comparator<SessionStream> byUser = Comparator.comparing(
@@ -154,7 +148,8 @@ final class FlowControl {
             largest.get()
                     .endSlow(
                             UNSENT,
-                            "The clients of this node have not read " + unsentBytes + " bytes of their results, and "
+                            "The clients of this node have not read " + totals.unsent()
+                                    + " bytes of their results, and "
                                     + largest.get().unsentBytes() + " of these belong to this client; " + UNSENT
                                     + " is " + limits.unsentBytes() + ". Read results faster, or request less at"
                                     + " once.");
@@ -168,7 +163,7 @@ final class FlowControl {
      * @param now by {@link System#nanoTime}
      */
     void endStalled(long now) {
-        if (queuedBytes() >= limits.queuedBytes() && waitingBytes.get() >= limits.queuedBytes() / 2) {
+        if (queuedBytes() >= limits.queuedBytes() && totals.waiting().get() >= limits.queuedBytes() / 2) {
             largest(stream -> stream.isStalled(now, STALLED_NANOS), Comparator.comparing(SessionStream::waitingBytes))
                     .ifPresent(stream -> stream.endSlow(
                             QUEUED,

@@ -69,7 +69,10 @@ public final class GatewayMetrics {
 
     /** Registers gauges of the unsent bytes and of the paused streams. */
     void watch(FlowControl flow) {
-        Gauge.builder("holdfast.unsent.bytes", flow, each -> each.unsentBytes().get())
+        Gauge.builder(
+                        "holdfast.unsent.bytes",
+                        flow,
+                        each -> each.totals().unsent().get())
                 .description("Results that clients have not read")
                 .baseUnit("bytes")
                 .register(registry);

@@ -26,11 +26,17 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>A request leaves the window when its entry is applied. A command that waits for a lock, for example, does not use
  * the window; its result counts once it exists.
  *
- * <p>Safe for any thread. No thread waits for another: if a thread is in {@link #pump}, others leave their work to it.
+ * <p>Safe for any thread. If a thread is in {@link #pump}, others leave their work to it, and do not wait.
  */
 final class RequestWindow implements WindowShare.Window {
     /** Size of the window in bytes: four log entries, so that one client alone can keep the log busy. */
     static final long WINDOW_BYTES = 4L << 20;
+
+    /** Size of the window for large or unread results, while other streams use half of the room for results. */
+    private static final long NARROW_BYTES = WINDOW_BYTES / 16;
+
+    /** Estimate above which a result is large. The {@link FairQueue} admits too few smaller ones to fill a node. */
+    private static final int LARGE_RESULT_BYTES = 1 << 10;
 
     /** Maximum number of acknowledgements in a request that {@link #close} forwards. */
     private static final int ACKNOWLEDGED_AT_ONCE = 1_000;
@@ -60,12 +66,25 @@ final class RequestWindow implements WindowShare.Window {
         void failed(RuntimeException failure);
     }
 
+    /**
+     * Bytes of all streams of a node.
+     *
+     * @param waiting requests that wait in their streams
+     * @param expected estimates of the large results of requests in progress
+     * @param unsent results that clients have not read
+     * @param unsentLimit {@code limits.unsent-bytes}
+     */
+    record Totals(AtomicLong waiting, AtomicLong expected, AtomicLong unsent, long unsentLimit) {
+        Totals(long unsentLimit) {
+            this(new AtomicLong(), new AtomicLong(), new AtomicLong(), unsentLimit);
+        }
+    }
+
     private record Waiting(Request request, int bytes, boolean closesSession) {}
 
     private final Target target;
     private final ResultSizes sizes;
-    /** Bytes of waiting requests of all streams of the node, including this one. */
-    private final AtomicLong allWaitingBytes;
+    private final Totals totals;
 
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
@@ -74,20 +93,23 @@ final class RequestWindow implements WindowShare.Window {
     /** Number of calls of {@link #pump} that are not served yet. The thread that raises it from 0 serves all. */
     private final AtomicInteger calls = new AtomicInteger();
 
+    /** Part of this stream in {@link Totals#expected}. Only {@link #expect} writes it. */
+    private volatile long expectedBytes;
+
     private volatile boolean closed;
     private boolean revoked;
 
-    RequestWindow(Target target, ResultSizes sizes, AtomicLong allWaitingBytes) {
+    RequestWindow(Target target, ResultSizes sizes, Totals totals) {
         this.target = target;
         this.sizes = sizes;
-        this.allWaitingBytes = allWaitingBytes;
+        this.totals = totals;
     }
 
     /** Adds a request, which {@link #pump} forwards. */
     void add(Request request) {
         int bytes = request.getSerializedSize();
         waitingBytes.addAndGet(bytes);
-        allWaitingBytes.addAndGet(bytes);
+        totals.waiting().addAndGet(bytes);
         waiting.add(new Waiting(request, bytes, false));
     }
 
@@ -128,16 +150,18 @@ final class RequestWindow implements WindowShare.Window {
                 dropAll();
                 return;
             }
-            long cost = (long) next.bytes() + sizes.estimate(next.request());
-            if (!mayStart(cost)) {
+            int estimate = sizes.estimate(next.request());
+            int largeResult = estimate > LARGE_RESULT_BYTES ? estimate : 0;
+            long cost = (long) next.bytes() + estimate;
+            if (!mayStart(cost, largeResult)) {
                 return;
             }
             remove(next);
             if (next.closesSession()) {
-                target.closeSession(take(cost));
+                target.closeSession(take(cost, largeResult));
             } else {
                 sizes.forwarded(next.request());
-                target.forward(next.request(), next.bytes(), take(cost));
+                target.forward(next.request(), next.bytes(), take(cost, largeResult));
             }
         }
     }
@@ -145,7 +169,7 @@ final class RequestWindow implements WindowShare.Window {
     private void remove(Waiting first) {
         waiting.remove();
         waitingBytes.addAndGet(-first.bytes());
-        allWaitingBytes.addAndGet(-first.bytes());
+        totals.waiting().addAndGet(-first.bytes());
     }
 
     /** Forwards only the acknowledgements: the end of the session must not take back items that the client has. */
@@ -163,15 +187,30 @@ final class RequestWindow implements WindowShare.Window {
             Request request = Request.newBuilder()
                     .setAcknowledge(Acknowledge.newBuilder().addAllSequences(part))
                     .build();
-            target.forward(request, request.getSerializedSize(), take(request.getSerializedSize()));
+            target.forward(request, request.getSerializedSize(), take(request.getSerializedSize(), 0));
         }
     }
 
     @Override
-    public WindowShare take(long cost) {
+    public WindowShare take(long cost, int largeResult) {
         inProgressBytes.addAndGet(cost);
         inProgress.incrementAndGet();
-        return new WindowShare(this, cost);
+        if (largeResult > 0) {
+            expect(largeResult);
+        }
+        return new WindowShare(this, cost, largeResult);
+    }
+
+    /** Counts expected results for the node. Those of a closed window do not count: its shares may never be released. */
+    private synchronized void expect(long bytes) {
+        long after = closed ? 0 : expectedBytes + bytes;
+        totals.expected().addAndGet(after - expectedBytes);
+        expectedBytes = after;
+    }
+
+    /** Returns whether other streams use half of the node's room for results, so that full windows could exceed it. */
+    private boolean isCrowded(long unsent) {
+        return totals.expected().get() + totals.unsent().get() - expectedBytes - unsent > totals.unsentLimit() / 2;
     }
 
     /**
@@ -179,17 +218,21 @@ final class RequestWindow implements WindowShare.Window {
      * unread results are below the window. A request waits for the share of its session only while others are in
      * progress, because their release calls {@link #pump}.
      */
-    private boolean mayStart(long cost) {
+    private boolean mayStart(long cost, int largeResult) {
         long unsent = target.unsentBytes();
         int started = inProgress.get();
-        return unsent < WINDOW_BYTES
-                && (started == 0 || inProgressBytes.get() + unsent + cost <= WINDOW_BYTES)
+        long size = (largeResult > 0 || unsent >= NARROW_BYTES) && isCrowded(unsent) ? NARROW_BYTES : WINDOW_BYTES;
+        return unsent < size
+                && (started == 0 || inProgressBytes.get() + unsent + cost <= size)
                 && (started < FairQueue.SHORT_LANE || target.hasRoom());
     }
 
     @Override
-    public void release(long cost) {
-        inProgressBytes.addAndGet(-cost);
+    public void release(WindowShare share) {
+        if (share.largeResult() > 0) {
+            expect(-share.largeResult());
+        }
+        inProgressBytes.addAndGet(-share.cost());
         inProgress.decrementAndGet();
         if (!waiting.isEmpty()) {
             pump();
@@ -205,6 +248,7 @@ final class RequestWindow implements WindowShare.Window {
     /** Drops the requests that wait, and all that are added later, except for their acknowledgements. */
     void close() {
         closed = true;
+        expect(0);
         pump();
     }
 }

@@ -71,9 +71,9 @@ final class SessionStream implements UnopenedStreams.Stream {
         this.shared = shared;
         this.out = out;
         this.times = new RequestTimes(shared.metrics().requests());
-        this.queue = new FrameQueue(out, shared.flow().unsentBytes());
+        this.queue = new FrameQueue(out, shared.flow().totals().unsent());
         this.window = new RequestWindow(
-                shared.router().apply(this), sizes, shared.flow().waitingBytes());
+                shared.router().apply(this), sizes, shared.flow().totals());
         out.disableAutoRequest();
         out.setOnReadyHandler(this::drain);
         out.setOnCancelHandler(() -> clientEnded(false));

@@ -39,7 +39,7 @@ class BatchRoomTest {
 
     private static GatewayRequest get(long answerBytes) {
 
-        return new StreamRequest.QueryRequest(Requests.value(1, 1), null, 1, new WindowShare(null, answerBytes));
+        return new StreamRequest.QueryRequest(Requests.value(1, 1), null, 1, new WindowShare(null, answerBytes, 0));
     }
 
     /** Adds the request until there is no room, and returns how often. */

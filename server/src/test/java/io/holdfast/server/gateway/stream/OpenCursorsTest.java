@@ -54,7 +54,7 @@ class OpenCursorsTest {
     /** Returns the answer to a query of a cursor. */
     private Answer ask(SessionStream by, FakeClient receiver, Query.Builder query) {
         int before = receiver.frames.size();
-        cursors.query(by, query.build(), by.window.take(0));
+        cursors.query(by, query.build(), by.window.take(0, 0));
         eventually("it is answered", Duration.ofSeconds(10), () -> receiver.frames.size() > before);
         return receiver.frames.get(before).getResults().getResults(0).getAnswer();
     }
@@ -134,15 +134,15 @@ class OpenCursorsTest {
         RequestWindow window = greedy.window;
         scans = new CompletableFuture<>();
         try {
-            cursors.query(greedy, names(cursor).build(), window.take(0));
+            cursors.query(greedy, names(cursor).build(), window.take(0, 0));
             eventually("the thread waits", Duration.ofSeconds(30), () -> scans.getNumberOfDependents() > 0);
             IntStream.range(0, 8_192)
-                    .forEach(i -> cursors.query(greedy, names(cursor).build(), window.take(0)));
+                    .forEach(i -> cursors.query(greedy, names(cursor).build(), window.take(0, 0)));
             assertThat(greedy.isClosed()).isFalse();
-            cursors.query(greedy, names(cursor).build(), window.take(0));
+            cursors.query(greedy, names(cursor).build(), window.take(0, 0));
             assertThat(greedy.isClosed()).isTrue();
 
-            cursors.query(other, names(1).build(), window.take(0));
+            cursors.query(other, names(1).build(), window.take(0, 0));
         } finally {
             scans.complete(null);
         }
@@ -174,7 +174,7 @@ class OpenCursorsTest {
         long cursor = opened();
         scans = new CompletableFuture<>();
         try {
-            cursors.query(stream, names(cursor).build(), stream.window.take(0));
+            cursors.query(stream, names(cursor).build(), stream.window.take(0, 0));
             eventually("the thread waits", Duration.ofSeconds(30), () -> scans.getNumberOfDependents() > 0);
 
             assertThat(CompletableFuture.runAsync(() -> cursors.closeAll(stream)))

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 class RequestWindowTest {
     private static final int MIB = 1 << 20;
 
-    private final AtomicLong all = new AtomicLong();
+    private final RequestWindow.Totals totals = new RequestWindow.Totals(64 * MIB);
+    private final AtomicLong all = totals.waiting();
     private final List<Long> forwarded = new ArrayList<>();
     private final Deque<WindowShare> shares = new ArrayDeque<>();
     private final List<Long> acknowledged = new ArrayList<>();
@@ -47,7 +48,7 @@ class RequestWindowTest {
     private RuntimeException fault;
     private final List<RuntimeException> faults = new ArrayList<>();
     private final ResultSizes sizes = new ResultSizes();
-    private final RequestWindow intake = new RequestWindow(new Recorder(), sizes, all);
+    private final RequestWindow intake = new RequestWindow(new Recorder(), sizes, totals);
 
     private class Recorder implements RequestWindow.Target {
         @Override
@@ -180,6 +181,46 @@ class RequestWindowTest {
         unsent = 0;
         intake.pump();
         assertThat(forwarded).hasSize(8);
+    }
+
+    @Test
+    void windowsOfManyStreams_fitIntoTheLimitOfTheNode_andEachContinues() {
+        learn(query(1), 200_000);
+        for (int stream = 0; stream < 100; stream++) {
+            RequestWindow window = new RequestWindow(new Recorder(), sizes, totals);
+            int before = forwarded.size();
+            LongStream.range(0, 100).forEach(id -> window.add(query(id)));
+            window.pump();
+            assertThat(forwarded).hasSizeGreaterThan(before);
+        }
+        assertThat(200_000L * forwarded.size()).isBetween(32L * MIB, totals.unsentLimit());
+
+        answerAll(200_000);
+        assertThat(forwarded).hasSize(100 * 100);
+        assertThat(totals.expected()).hasValue(0);
+    }
+
+    @Test
+    void crowdedNode_holdsBackSmallResults_onlyWhileTheirClientIsBehind() {
+        learn(query(1), 500);
+        totals.unsent().set(40 * MIB);
+        unsent = MIB;
+        ask(2_000);
+        assertThat(forwarded).isEmpty();
+
+        unsent = 0;
+        intake.pump();
+        assertThat(forwarded).hasSize(2_000);
+    }
+
+    @Test
+    void closed_leavesItsRoomForResultsToOthers_whetherItsSharesAreReleasedOrNot() {
+        ask(7);
+        assertThat(totals.expected()).hasPositiveValue();
+        intake.close();
+        assertThat(totals.expected()).hasValue(0);
+        shares.poll().release();
+        assertThat(totals.expected()).hasValue(0);
     }
 
     @Test
@@ -335,7 +376,7 @@ class RequestWindowTest {
                     }
                 },
                 new ResultSizes(),
-                new AtomicLong());
+                totals);
         for (int i = 0; i < 4_000; i++) {
             shared.add(query(i));
             shared.pump();
