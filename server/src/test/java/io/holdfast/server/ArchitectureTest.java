@@ -4,20 +4,32 @@ package io.holdfast.server;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.server.node.Node;
+import io.holdfast.server.threads.NodeThreads;
+import java.util.List;
 import java.util.Set;
+import java.util.Timer;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the names of classes, and that the server has no rules for the kinds of objects. */
+/** Checks the names of classes, the creation of threads, and that the server has no rules for the kinds of objects. */
 class ArchitectureTest {
     /** The production classes of this module. */
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -59,6 +71,42 @@ class ArchitectureTest {
     private static String outer(JavaClass nested) {
         int end = nested.getName().indexOf('$');
         return end < 0 ? nested.getName() : nested.getName().substring(0, end);
+    }
+
+    @Test
+    void threadsAndExecutors_areCreatedByOneFactory() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(NodeThreads.class)
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe("creates threads", ArchitectureTest::createsThreads))
+                .check(CLASSES);
+    }
+
+    private static boolean createsThreads(JavaAccess<?> access) {
+        if (!(access.getTarget() instanceof CodeUnitAccessTarget target)) {
+            return false;
+        }
+        JavaClass owner = target.getOwner();
+        List<JavaClass> parameters = target.getRawParameterTypes();
+        if (target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)) {
+            boolean takesTheFactory = owner.isAssignableTo(EventLoopGroup.class)
+                    && parameters.stream().anyMatch(type -> type.isEquivalentTo(ThreadFactory.class));
+            return !takesTheFactory
+                    && Stream.of(
+                                    Thread.class,
+                                    ThreadFactory.class,
+                                    Executor.class,
+                                    Timer.class,
+                                    ThreadFactoryBuilder.class)
+                            .anyMatch(owner::isAssignableTo);
+        }
+        boolean usesTheDefaultExecutor = owner.isAssignableTo(CompletionStage.class)
+                && target.getName().endsWith("Async")
+                && parameters.stream().noneMatch(type -> type.isEquivalentTo(Executor.class));
+        return usesTheDefaultExecutor
+                || owner.isEquivalentTo(Executors.class)
+                || target.getName().matches("delayedExecutor|commonPool|ofPlatform|ofVirtual|startVirtualThread");
     }
 
     @Test

@@ -47,11 +47,6 @@ public final class Kernel implements AutoCloseable {
         return applier.meta().getAppliedIndex();
     }
 
-    /** Returns the term of the last applied entry; 0 if there is none. */
-    public long appliedTerm() {
-        return applier.meta().getAppliedTerm();
-    }
-
     /** Returns the log time, in nanoseconds. */
     public long logTime() {
         return applier.meta().getLogTime();

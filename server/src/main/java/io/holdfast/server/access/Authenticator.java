@@ -11,12 +11,14 @@ import io.holdfast.protocol.v1.UserChange;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.tls.Certificates;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -100,8 +102,7 @@ public final class Authenticator implements AutoCloseable {
         audit.recordFailedLogin(user, credentials.address(), refusal.detail());
         long delay = TimeUnit.MILLISECONDS.toNanos(FAILURE_MILLIS) - (System.nanoTime() - begun);
         CompletableFuture<Login> delayed = new CompletableFuture<>();
-        CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS, Runnable::run)
-                .execute(() -> delayed.completeExceptionally(refusal));
+        NodeThreads.onTimer(Duration.ofNanos(delay), () -> delayed.completeExceptionally(refusal));
         return delayed;
     }
 

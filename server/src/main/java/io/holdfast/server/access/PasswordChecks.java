@@ -8,15 +8,13 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.holdfast.protocol.v1.User;
+import io.holdfast.server.threads.NodeThreads;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -52,16 +50,7 @@ final class PasswordChecks implements AutoCloseable {
         new SecureRandom().nextBytes(key);
         this.nanoTime = nanoTime;
         this.fingerprint = Hashing.hmacSha256(key);
-        this.thread = new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), // the shares bound it
-                new ThreadFactoryBuilder()
-                        .setNameFormat("passwords-" + node)
-                        .setDaemon(true)
-                        .build());
+        this.thread = NodeThreads.single("passwords-" + node); // the shares bound its queue
     }
 
     /**

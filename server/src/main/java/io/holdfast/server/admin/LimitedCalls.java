@@ -7,12 +7,12 @@ import io.grpc.stub.StreamObserver;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LimitReachedException;
+import io.holdfast.server.threads.NodeThreads;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,14 +51,8 @@ final class LimitedCalls {
         this.limit = limit;
         this.metrics = metrics;
         this.inFlight = new UserShares(limit);
-        int atOnce = Math.min(limit, threadCount);
-        this.threads = new ThreadPoolExecutor( // the limit bounds the queue
-                atOnce, atOnce, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, threadName);
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        threads.allowCoreThreadTimeOut(true);
+        // The limit bounds the queue.
+        this.threads = NodeThreads.pool(threadName, Math.min(limit, threadCount), Duration.ofSeconds(IDLE_SECONDS));
         metrics.watch(limitName, limit, inFlight, UserShares::used);
     }
 

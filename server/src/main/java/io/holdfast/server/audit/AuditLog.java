@@ -2,21 +2,19 @@
 package io.holdfast.server.audit;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.server.threads.NodeThreads;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,17 +57,8 @@ public final class AuditLog implements AutoCloseable {
                 .description("Audit events that were not written")
                 .register(metrics);
         this.writes = DiskWaits.register(metrics, "audit", System::nanoTime);
-        this.writer = new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), // the shares bound it
-                new ThreadFactoryBuilder()
-                        .setNameFormat("audit-" + node)
-                        .setDaemon(true)
-                        .build(),
-                (task, pool) -> lost.increment());
+        this.writer = NodeThreads.single("audit-" + node); // the shares bound its queue
+        writer.setRejectedExecutionHandler((task, pool) -> lost.increment());
     }
 
     /** Records an event with the current time. Never blocks: it counts the event as lost if the queue is full. */

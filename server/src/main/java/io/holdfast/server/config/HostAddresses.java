@@ -3,6 +3,7 @@ package io.holdfast.server.config;
 
 import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.holdfast.server.threads.NodeThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -151,9 +152,7 @@ public final class HostAddresses {
         Name name = names.computeIfAbsent(host, absent -> new Name());
         name.unused = 0;
         if (!name.hasThread) {
-            Thread thread = new Thread(() -> follow(host, name), "names-" + host);
-            thread.setDaemon(true);
-            thread.start();
+            NodeThreads.create("names-" + host, () -> follow(host, name)).start();
             name.hasThread = true;
             name.progressAt = System.nanoTime();
         }

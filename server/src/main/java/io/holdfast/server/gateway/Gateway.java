@@ -16,9 +16,9 @@ import io.holdfast.server.gateway.stream.ClusterDirectory;
 import io.holdfast.server.gateway.stream.GatewayMetrics;
 import io.holdfast.server.gateway.stream.SessionService;
 import io.holdfast.server.gateway.stream.StreamUpkeep;
+import io.holdfast.server.threads.NodeThreads;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ public final class Gateway implements AutoCloseable {
             Supplier<Optional<LowDisk>> lowDisk,
             GatewaySecurity security) {
         String node = config.self().name();
-        this.control = Executors.newSingleThreadExecutor(task -> new Thread(task, "gateway-" + node));
+        this.control = NodeThreads.single("gateway-" + node);
         this.leadership = new Leadership(config, metrics.limits(), this::endStreams);
         Batcher batcher = new Batcher(
                 "batcher-" + node,

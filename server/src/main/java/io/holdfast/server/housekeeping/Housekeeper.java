@@ -4,7 +4,7 @@ package io.holdfast.server.housekeeping;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.raft.RaftNode;
-import java.util.concurrent.Executors;
+import io.holdfast.server.threads.NodeThreads;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,13 +51,11 @@ public final class Housekeeper implements AutoCloseable {
         this.noteMembership = noteMembership;
         this.watchdog = watchdog;
         this.ticks = new Ticker("ticks-" + config.self().name(), this::tick);
-        this.slowTicks = Executors.newSingleThreadScheduledExecutor(
-                task -> daemon(task, "slow-ticks-" + config.self().name()));
+        this.slowTicks = NodeThreads.scheduler("slow-ticks-" + config.self().name());
         this.probes = new Ticker("probes-" + config.self().name(), probe::tick);
         this.stallWatch = stallWatch;
         this.stalls = new Ticker("stalls-" + config.self().name(), stallWatch::tick);
-        this.disks = Executors.newSingleThreadScheduledExecutor(
-                task -> daemon(task, "disks-" + config.self().name()));
+        this.disks = NodeThreads.scheduler("disks-" + config.self().name());
         gateway.streams().afterEachEntry(ticks::shortenPause);
         ticks.start();
         probes.start();
@@ -107,12 +105,6 @@ public final class Housekeeper implements AutoCloseable {
                 LOG.error("periodic task failed; will retry", e);
             }
         };
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.raft.LeadershipListener;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
+import io.holdfast.server.threads.NodeThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,16 +58,13 @@ record RaftLeader(RaftNode raft, PeerDiscovery peers, LeadershipListener gateway
     public void resign(long term, long waitedNanos) {
         raft.resign(term);
         // Another thread, because both steps write lines, and the node's output may be on the same disk.
-        Thread thread = new Thread(
-                () -> {
-                    gateway.leadershipLost(term);
-                    LOG.warn(
-                            "leader resigned, its disk makes no progress and a majority is healthy term={} millis={}",
-                            term,
-                            TimeUnit.NANOSECONDS.toMillis(waitedNanos));
-                },
-                "resigning-" + PeerIds.node(raft.id()));
-        thread.setDaemon(true);
-        thread.start();
+        Runnable notify = () -> {
+            gateway.leadershipLost(term);
+            LOG.warn(
+                    "leader resigned, its disk makes no progress and a majority is healthy term={} millis={}",
+                    term,
+                    TimeUnit.NANOSECONDS.toMillis(waitedNanos));
+        };
+        NodeThreads.create("resigning-" + PeerIds.node(raft.id()), notify).start();
     }
 }

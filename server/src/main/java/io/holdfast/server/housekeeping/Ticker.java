@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.housekeeping;
 
+import io.holdfast.server.threads.NodeThreads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -22,8 +23,7 @@ final class Ticker implements AutoCloseable {
     /** @param task returns the milliseconds until its next run */
     Ticker(String name, LongSupplier task) {
         this.task = task;
-        this.thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        this.thread = NodeThreads.create(name, this::run);
     }
 
     void start() {

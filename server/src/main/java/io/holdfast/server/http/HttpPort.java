@@ -11,9 +11,9 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.metrics.LimitMetrics;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,7 +54,7 @@ public final class HttpPort implements AutoCloseable {
         this.metrics = metrics;
         metrics.watch(LIMIT, CONNECTIONS, open, AtomicInteger::get);
         this.loop = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("http-" + address.port(), true), NioIoHandler.newFactory());
+                1, NodeThreads.forEventLoops("http-" + address.port()), NioIoHandler.newFactory());
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.http;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.holdfast.server.access.UserShares;
+import io.holdfast.server.threads.NodeThreads;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Threads for requests that block. Requests above their queue are refused. Safe for any thread. */
@@ -19,14 +18,7 @@ public final class WebThreads {
     /** Creates the pool. Its threads end when they are idle. */
     public WebThreads(String name, int count) {
         shares = new UserShares(QUEUED + count);
-        threads = new ThreadPoolExecutor(
-                count,
-                count,
-                30,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), // the shares bound it
-                new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
-        threads.allowCoreThreadTimeOut(true);
+        threads = NodeThreads.pool(name, count, Duration.ofSeconds(30)); // the shares bound its queue
     }
 
     /** Returns the response of a task for a caller without a user. */

@@ -2,14 +2,12 @@
 package io.holdfast.server.metrics;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.holdfast.server.threads.NodeThreads;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +29,7 @@ public final class DiskReading {
     /** Creates the reading. Its thread exists only for a second after each update. */
     public DiskReading(String threadName, Runnable update) {
         this.update = update;
-        this.thread = new ThreadPoolExecutor(
-                0,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new ThreadFactoryBuilder()
-                        .setNameFormat(threadName)
-                        .setDaemon(true)
-                        .build());
+        this.thread = NodeThreads.pool(threadName, 1, Duration.ofSeconds(1));
     }
 
     /**

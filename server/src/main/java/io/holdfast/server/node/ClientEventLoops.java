@@ -18,11 +18,11 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
 import io.holdfast.server.gateway.connection.ClientConnection;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.metrics.LimitMetrics;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import java.net.SocketAddress;
 import java.util.Optional;
@@ -71,9 +71,8 @@ final class ClientEventLoops implements AutoCloseable {
         this.limit = limit;
         this.metrics = metrics;
         this.connections = connections;
-        this.accepting =
-                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("accepting-" + node, true), handlers());
-        this.serving = new MultiThreadIoEventLoopGroup(new DefaultThreadFactory("clients-" + node, true), handlers()) {
+        this.accepting = new MultiThreadIoEventLoopGroup(1, NodeThreads.forEventLoops("accepting-" + node), handlers());
+        this.serving = new MultiThreadIoEventLoopGroup(NodeThreads.forEventLoops("clients-" + node), handlers()) {
             /** gRPC calls this method for a connection that has its event loop already. */
             @Override
             public ChannelFuture register(Channel connection) {

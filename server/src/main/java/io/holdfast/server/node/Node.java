@@ -36,6 +36,7 @@ import io.holdfast.server.raft.FatalErrorHandler;
 import io.holdfast.server.raft.GroupMembership;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
+import io.holdfast.server.threads.NodeThreads;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -170,8 +171,7 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw portInUse("http", self.http().toString(), e);
         }
-        Thread thread = new Thread(this::join, "joining-" + self.name());
-        thread.setDaemon(true);
+        Thread thread = NodeThreads.create("joining-" + self.name(), this::join);
         joining = thread;
         thread.start();
     }

@@ -4,6 +4,7 @@ package io.holdfast.server.raft;
 import com.google.common.collect.Comparators;
 import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.server.threads.NodeThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,11 +50,7 @@ public final class LogMark implements AutoCloseable {
         this.file = file;
         this.written = written;
         this.applied = applied;
-        this.schedule = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "log-mark-" + node);
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.schedule = NodeThreads.scheduler("log-mark-" + node);
     }
 
     /** Returns whether the data folder has a mark. */

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.server.threads.NodeThreads;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.ClientId;
@@ -24,7 +24,7 @@ final class SnapshotWriter implements AutoCloseable {
     private static final long TIMEOUT_MILLIS = 60_000;
 
     /** Runs a task when the purge has probably ended. A log that closes meanwhile does not report the end. */
-    private static final Executor AFTER_PURGE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor AFTER_PURGE = NodeThreads.delayed(Duration.ofSeconds(1));
 
     private final RaftServer.Division division;
     private final GroupFolder group;
@@ -39,11 +39,7 @@ final class SnapshotWriter implements AutoCloseable {
         this.group = group;
         this.state = state;
         this.progress = progress;
-        this.writing = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "snapshots-" + division.getId());
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.writing = NodeThreads.single("snapshots-" + division.getId());
     }
 
     /** Takes a snapshot, and purges the log before it. The future returns its index. */

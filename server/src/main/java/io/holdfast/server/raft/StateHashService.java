@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.statemachine.store.StateDigest;
 import io.holdfast.statemachine.store.StoreReader;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,7 +15,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -71,13 +72,8 @@ public final class StateHashService {
     StateHashService(Lock storeInUse, int limit) {
         this.storeInUse = storeInUse;
         this.limit = limit;
-        this.hashing = new ThreadPoolExecutor(
-                limit, limit, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(limit), task -> {
-                    Thread thread = new Thread(task, "state-hashes");
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        hashing.allowCoreThreadTimeOut(true);
+        this.hashing = NodeThreads.pool(
+                "state-hashes", limit, Duration.ofSeconds(IDLE_SECONDS), new ArrayBlockingQueue<>(limit));
     }
 
     /**

@@ -3,7 +3,6 @@ package io.holdfast.server.tls;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.holdfast.protocol.v1.CertificateStatus;
@@ -11,6 +10,7 @@ import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.TlsConfig;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.tls.CertificateNeeds;
 import io.holdfast.tls.TlsContext;
 import io.micrometer.core.instrument.Counter;
@@ -24,9 +24,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -72,17 +70,7 @@ public final class PortTls {
         this.context = new TlsContext(config.settings(node), needs(node, port, host, config), InstantSource.system());
         this.clients = config.clientCertificates();
         this.audit = audit;
-        this.handshakes = new ThreadPoolExecutor(
-                1,
-                1,
-                10,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new ThreadFactoryBuilder()
-                        .setNameFormat("tls-" + port + "-" + node)
-                        .setDaemon(true)
-                        .build());
-        handshakes.allowCoreThreadTimeOut(true);
+        this.handshakes = NodeThreads.pool("tls-" + port + "-" + node, 1, Duration.ofSeconds(10));
         this.failures = Counter.builder("holdfast.tls.failures")
                 .description("TLS handshakes that have failed")
                 .tag("port", port)

@@ -2,6 +2,7 @@
 package io.holdfast.server.transport;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.holdfast.server.threads.NodeThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -57,8 +58,7 @@ final class ControlLink {
                         server.getMemberId().getGroupId()))
                 .build();
         this.timeoutMillis = server.properties().maxRpcTimeoutMs();
-        this.thread = new Thread(this::run, "control-" + replicator.getFollowerId());
-        thread.setDaemon(true);
+        this.thread = NodeThreads.create("control-" + replicator.getFollowerId(), this::run);
     }
 
     RaftRpcRequestProto termRequest() {

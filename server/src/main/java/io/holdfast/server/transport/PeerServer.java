@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.transport;
 
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.tls.Certificates;
 import java.io.IOException;
@@ -76,9 +77,7 @@ final class PeerServer implements AutoCloseable {
     }
 
     private void startThread(String prefix, Runnable task) {
-        Thread thread = new Thread(task, prefix + node);
-        thread.setDaemon(true);
-        thread.start();
+        NodeThreads.create(prefix + node, task).start();
     }
 
     private void acceptAll() {

@@ -4,6 +4,7 @@ package io.holdfast.server.gateway.log;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
+import io.holdfast.server.threads.NodeThreads;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -83,9 +84,7 @@ public final class Batcher implements AutoCloseable {
 
     /** Starts the thread that appends. The function returns an empty batch for each entry. */
     public void start(Function<LeaderTerm, Batch> batches) {
-        Thread thread = new Thread(() -> run(batches), name);
-        thread.setDaemon(true);
-        thread.start();
+        NodeThreads.create(name, () -> run(batches)).start();
     }
 
     /** Adds a request. It is appended when its lane has its turn. */

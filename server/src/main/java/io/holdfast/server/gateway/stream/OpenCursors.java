@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.stream;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.CursorOpened;
@@ -12,10 +10,12 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.WindowShare;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.core.QueryRefusals;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -68,11 +68,7 @@ final class OpenCursors implements AutoCloseable {
 
     OpenCursors(String node) {
         // The queue also has room for the reserve of the shares, and for deferred queries.
-        reader = new ThreadPoolExecutor(1, 1, 0, SECONDS, new ArrayBlockingQueue<>(2 * QUEUED_QUERIES), task -> {
-            Thread thread = new Thread(task, "cursors-" + node);
-            thread.setDaemon(true);
-            return thread;
-        });
+        reader = NodeThreads.pool("cursors-" + node, 1, Duration.ZERO, new ArrayBlockingQueue<>(2 * QUEUED_QUERIES));
     }
 
     /**
