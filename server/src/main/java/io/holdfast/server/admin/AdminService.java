@@ -55,8 +55,6 @@ import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.store.StateDigest;
 import java.io.IOException;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Administration service of a node. */
 public final class AdminService extends AdminGrpc.AdminImplBase {
@@ -75,7 +73,6 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     private final NodeInfo node;
     private final Gateway gateway;
     private final PeerDiscovery peers;
-    private final Supplier<@Nullable RaftNode> raft;
     private final NodeOperations operations;
     private final MemberChanges changes;
     /** Runs administration calls. They wait for disks and for other nodes, which network threads must not do. */
@@ -96,13 +93,11 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             PeerDiscovery peers,
             MemberChanges changes,
             NodeOperations operations,
-            Supplier<@Nullable RaftNode> raft,
             LimitMetrics metrics) {
         this.config = config;
         this.node = node;
         this.gateway = gateway;
         this.peers = peers;
-        this.raft = raft;
         this.operations = operations;
         this.changes = changes;
         String name = config.self().name();
@@ -154,8 +149,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         Login login = CallGuard.login();
         staleReads.run(caller, () -> {
             RaftNode now = raft();
-            OptionalLong age = now.stalenessNanos(); // must be read first: the answer is not older then
-            SnapshotAnswer answer = now.answerStale(request.getQuery(), login.caller());
+            OptionalLong age = now.staleness().nanos(); // must be read first: the answer is not older then
+            SnapshotAnswer answer = now.state().answerStale(request.getQuery(), login.caller());
             if (answer == null) {
                 throw new IOException("this node is installing a snapshot; use another node");
             }
@@ -171,7 +166,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     @Override
     public void requestStateHash(StateHashRequest request, StreamObserver<StateHashTicket> caller) {
         calls.run(caller, () -> {
-            leader().hashes().requireRoom();
+            leader().state().hashes().requireRoom();
             return StateHashTicket.newBuilder()
                     .setIndex(gateway.operators().markState().join())
                     .build();
@@ -180,13 +175,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void getStateHash(StateHashTicket ticket, StreamObserver<StateHash> caller) {
-        RaftNode now = raft.get();
+        RaftNode now = node.raft().orElse(null);
         if (now == null) {
             calls.fail(caller, new IOException(node.notReady()));
             return;
         }
         long index = ticket.getIndex();
-        StateHashService.Wait wait = now.hashes().at(index, now.info().getLastAppliedIndex());
+        StateHashService.Wait wait = now.state().hashes().at(index, now.info().getLastAppliedIndex());
         calls.await(caller, () -> wait.hash().thenApply(hash -> toMessage(index, hash)), answer -> wait.close());
     }
 

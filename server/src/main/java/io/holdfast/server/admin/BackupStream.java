@@ -41,7 +41,7 @@ final class BackupStream extends OutputStream {
                 CATCH_UP,
                 () -> raft.info().getLastAppliedIndex() >= Math.max(0, minIndex),
                 "this node has not applied entry " + minIndex + "; use another node");
-        try (StateCursor state = raft.openCursor()) {
+        try (StateCursor state = raft.state().openCursor()) {
             BackupHeader header = BackupHeader.newBuilder()
                     .setCluster(node.getCluster())
                     .setClusterId(node.getClusterId())

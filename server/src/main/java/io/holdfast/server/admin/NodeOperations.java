@@ -31,7 +31,6 @@ import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.UserRequest;
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,6 @@ public final class NodeOperations {
     private final NodeInfo node;
     private final Gateway gateway;
     private final MemberChanges changes;
-    private final Supplier<@Nullable RaftNode> raft;
     private final StatusReport status;
     private final NodeSecurity security;
 
@@ -54,23 +52,18 @@ public final class NodeOperations {
             MemberChanges changes,
             DiskGuard disk,
             MemberDisks memberDisks,
-            Supplier<@Nullable RaftNode> raft,
             NodeSecurity security) {
         this.node = node;
         this.gateway = gateway;
         this.changes = changes;
-        this.raft = raft;
-        this.status = new StatusReport(config, node, gateway, disk, memberDisks, raft);
+        this.status = new StatusReport(config, node, gateway, disk, memberDisks);
         this.security = security;
     }
 
     /** Returns the member of the Raft group. */
     public RaftNode raft() throws IOException {
-        RaftNode now = raft.get();
-        if (now == null) {
-            throw new IOException("this node has not joined the cluster yet: " + node.notReady());
-        }
-        return now;
+        return node.raft()
+                .orElseThrow(() -> new IOException("this node has not joined the cluster yet: " + node.notReady()));
     }
 
     RaftNode leader() throws IOException {
@@ -96,8 +89,8 @@ public final class NodeOperations {
     /** Takes a snapshot on this node. */
     public SnapshotTaken takeSnapshot() throws IOException {
         return SnapshotTaken.newBuilder()
-                .setIndex(raft().takeSnapshot().join())
-                .setPauseNanos(raft().snapshotPauseNanos())
+                .setIndex(raft().snapshots().take().join())
+                .setPauseNanos(raft().snapshots().pauseNanos())
                 .build();
     }
 

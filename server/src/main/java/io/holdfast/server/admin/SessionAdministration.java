@@ -17,7 +17,7 @@ record SessionAdministration(RaftNode raft, Gateway gateway) {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     SessionPage list(long after) throws IOException {
-        try (StateCursor state = raft.openCursor()) {
+        try (StateCursor state = raft.state().openCursor()) {
             return SessionPage.newBuilder()
                     .addAllSessions(state.sessions(after, PAGE))
                     .build();
@@ -35,7 +35,7 @@ record SessionAdministration(RaftNode raft, Gateway gateway) {
     }
 
     private boolean exists(long session) throws IOException {
-        try (StateCursor state = raft.openCursor()) {
+        try (StateCursor state = raft.state().openCursor()) {
             return state.sessions(session - 1, 1).stream().anyMatch(found -> found.getSession() == session);
         }
     }

@@ -11,8 +11,7 @@ import io.holdfast.server.metrics.DiskReading;
 import io.holdfast.server.raft.FileTrees;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.Kernel;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** Creates the status of a node. */
 final class StatusReport {
@@ -21,39 +20,31 @@ final class StatusReport {
     private final Gateway gateway;
     private final DiskGuard disk;
     private final MemberDisks memberDisks;
-    private final Supplier<@Nullable RaftNode> raft;
     private final DiskReading reading;
     private volatile NodeStatus sizes = NodeStatus.getDefaultInstance();
 
-    StatusReport(
-            NodeConfig config,
-            NodeInfo node,
-            Gateway gateway,
-            DiskGuard disk,
-            MemberDisks memberDisks,
-            Supplier<@Nullable RaftNode> raft) {
+    StatusReport(NodeConfig config, NodeInfo node, Gateway gateway, DiskGuard disk, MemberDisks memberDisks) {
         this.config = config;
         this.node = node;
         this.gateway = gateway;
         this.disk = disk;
         this.memberDisks = memberDisks;
-        this.raft = raft;
         this.reading = new DiskReading("sizes-" + config.self().name(), this::readSizes);
     }
 
     private void readSizes() {
-        RaftNode now = raft.get();
         sizes = NodeStatus.newBuilder()
                 .setDiskUsedBytes(FileTrees.bytes(config.self().data()))
                 .setDiskFreeBytes(disk.freeBytes())
                 .setStoreBytes(FileTrees.bytes(config.self().data().resolve("store")))
-                .setLogBytes(now == null ? 0 : now.logBytes())
+                .setLogBytes(
+                        node.raft().map(raft -> raft.snapshots().logBytes()).orElse(0L))
                 .build();
     }
 
     NodeStatus create() {
-        RaftNode now = raft.get();
-        reading.refresh(now != null && now.stalls().isStalled());
+        Optional<RaftNode> raft = node.raft();
+        reading.refresh(raft.isPresent() && raft.get().stalls().isStalled());
         Runtime runtime = Runtime.getRuntime();
         boolean serving = gateway.leaderTerm() != null;
         NodeStatus.Builder status = sizes.toBuilder()
@@ -73,9 +64,7 @@ final class StatusReport {
                 .addAllLowDisks(memberDisks.lowNodes())
                 .setNotReady(node.notReady());
         leader(status, serving);
-        if (now != null) {
-            progress(status, now);
-        }
+        raft.ifPresent(started -> progress(status, started));
         return status.build();
     }
 
@@ -93,11 +82,11 @@ final class StatusReport {
         status.setTerm(raft.info().getCurrentTerm())
                 .setAppliedIndex(raft.info().getLastAppliedIndex())
                 .setCommittedIndex(raft.committedIndex())
-                .setSnapshotIndex(raft.snapshotIndex())
+                .setSnapshotIndex(raft.snapshots().latestIndex())
                 .addAllMembership(raft.progress().members())
                 .setLogEnd(raft.logEnd())
                 .setStalled(raft.stalls().isStalled());
-        Kernel kernel = raft.kernel();
+        Kernel kernel = raft.state().kernel();
         if (kernel != null) {
             status.setRevision(kernel.revision())
                     .setLogTimeNanos(kernel.logTime())

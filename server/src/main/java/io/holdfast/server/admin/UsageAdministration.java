@@ -23,7 +23,7 @@ record UsageAdministration(RaftNode raft, Gateway gateway) {
     /** Returns the overview that a user may see, or the usage of a prefix whose right the caller has checked. */
     UsageReport report(Policy policy, long user, GetUsageRequest request) throws IOException {
         requireShort(request.getPrefixBytes().size());
-        try (StateCursor state = raft.openCursor()) {
+        try (StateCursor state = raft.state().openCursor()) {
             if (state.version() < ClusterVersions.QUOTAS) {
                 throw new IOException("usage needs cluster version " + ClusterVersions.QUOTAS + ", but the cluster has "
                         + state.version() + "; upgrade all nodes, and remove max-version from their configuration");

@@ -81,7 +81,7 @@ final class ApiRoutes {
     }
 
     private <T extends @Nullable Object> T read(Function<StateCursor, T> reader) throws IOException {
-        try (StateCursor state = operations.raft().openCursor()) {
+        try (StateCursor state = operations.raft().state().openCursor()) {
             return reader.apply(state);
         }
     }
@@ -103,7 +103,7 @@ final class ApiRoutes {
     }
 
     private Counters counters() throws IOException {
-        Kernel kernel = operations.raft().kernel();
+        Kernel kernel = operations.raft().state().kernel();
         if (kernel == null) {
             throw new IOException("this node is installing a snapshot; use another node");
         }

@@ -80,7 +80,11 @@ public final class NodeMetrics implements AutoCloseable {
                 "disk.low.members",
                 "Members with low disks; only the leader reports other members",
                 () -> memberDisks.lowNodes().size());
-        limits.watch(StateHashService.LIMIT, raft.hashes().limit(), raft.hashes(), StateHashService::running);
+        limits.watch(
+                StateHashService.LIMIT,
+                raft.state().hashes().limit(),
+                raft.state().hashes(),
+                StateHashService::running);
         LabelledGauges<MemberStatus> peers = new LabelledGauges<>(registry, "peer", MemberStatus::getNode)
                 .add(
                         "peer.lag.entries",
@@ -102,8 +106,8 @@ public final class NodeMetrics implements AutoCloseable {
         StateMetrics ofState = new StateMetrics(registry, raft, config.meteredQueues());
         DiskReading reading = new DiskReading("gauges-" + config.self().name(), () -> {
             freeBytes = (double) disk.freeBytes();
-            logBytes = (double) raft.logBytes();
-            statistics = raft.storeStatistics();
+            logBytes = (double) raft.snapshots().logBytes();
+            statistics = raft.state().storeStatistics();
             ofState.update();
         });
         updates.add(() -> reading.refresh(raft.stalls().isStalled()));
@@ -119,8 +123,11 @@ public final class NodeMetrics implements AutoCloseable {
                 "applied.index",
                 "Index of the last applied entry",
                 () -> raft.info().getLastAppliedIndex());
-        gauge("snapshot.index", "Index of the last snapshot", raft::snapshotIndex);
-        gauge("unsnapped.bytes", "Bytes that were applied since the last snapshot", raft.sinceSnapshot()::bytes);
+        gauge("snapshot.index", "Index of the last snapshot", raft.snapshots()::latestIndex);
+        gauge(
+                "unsnapped.bytes",
+                "Bytes that were applied since the last snapshot",
+                raft.snapshots().since()::bytes);
         gauge("log.bytes", "Size of the Raft log on disk", () -> logBytes);
     }
 
@@ -139,7 +146,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private static double read(RaftNode raft, ToDoubleFunction<Kernel> value) {
-        Kernel kernel = raft.kernel();
+        Kernel kernel = raft.state().kernel();
         return kernel == null ? Double.NaN : value.applyAsDouble(kernel);
     }
 

@@ -74,7 +74,7 @@ final class StateMetrics {
         if (began - nextAt < 0) {
             return;
         }
-        try (StateCursor state = raft.openCursor()) {
+        try (StateCursor state = raft.state().openCursor()) {
             countWaits(state);
             usage.read(state);
             queuePrefix.ifPresent(prefix -> inspected = inspectQueues(state, prefix));

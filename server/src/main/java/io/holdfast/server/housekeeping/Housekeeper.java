@@ -45,7 +45,8 @@ public final class Housekeeper implements AutoCloseable {
         this.raft = raft;
         this.gateway = gateway;
         this.leaderDuties = new LeaderDuties(gateway);
-        this.snapshots = new SnapshotSchedule(config.snapshots(), new RaftState(raft, disk), System::nanoTime);
+        this.snapshots =
+                new SnapshotSchedule(config.snapshots(), new RaftState(raft.snapshots(), disk), System::nanoTime);
         this.disk = disk;
         this.memberDisks = memberDisks;
         this.noteMembership = noteMembership;
@@ -70,7 +71,7 @@ public final class Housekeeper implements AutoCloseable {
     private long tick() {
         boolean isUrgent = leaderDuties.tick();
         isUrgent |= gateway.streams().answerWaitingClients();
-        raft.updateStaleness();
+        raft.staleness().update();
         return isUrgent ? Ticker.SHORT_MILLIS : LeaderDuties.IDLE_MILLIS;
     }
 
@@ -78,7 +79,7 @@ public final class Housekeeper implements AutoCloseable {
         noteMembership.run();
         watchdog.check();
         raft.watchFollowers();
-        raft.deleteAbandonedInstalls();
+        raft.snapshots().deleteAbandonedInstalls();
         disk.check();
         snapshots.tick();
         gateway.streams().endSilentStreams();

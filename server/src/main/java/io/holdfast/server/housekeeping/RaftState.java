@@ -1,44 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.housekeeping;
 
-import io.holdfast.server.raft.RaftNode;
+import io.holdfast.server.raft.SnapshotWriter;
 import java.util.concurrent.CompletableFuture;
 
 /** Provides the state and the log of this node to the snapshot schedule. */
-record RaftState(RaftNode raft, DiskGuard disk) implements SnapshotSchedule.Subject {
+record RaftState(SnapshotWriter snapshots, DiskGuard disk) implements SnapshotSchedule.Subject {
     @Override
     public long bytesSinceSnapshot() {
-        return raft.sinceSnapshot().bytes();
+        return snapshots.since().bytes();
     }
 
     @Override
     public long entriesSinceSnapshot() {
-        return raft.entriesSinceSnapshot();
+        return snapshots.entriesSince();
     }
 
     @Override
     public boolean isLogNeeded() {
-        return raft.isLogNeeded();
+        return snapshots.isLogNeeded();
     }
 
     @Override
     public long logBytes() {
-        return raft.logBytes();
+        return snapshots.logBytes();
     }
 
     @Override
     public CompletableFuture<Long> takeSnapshot() {
-        return raft.takeSnapshot();
+        return snapshots.take();
     }
 
     @Override
     public long applyNanosSinceSnapshot() {
-        return raft.sinceSnapshot().applyNanos();
+        return snapshots.since().applyNanos();
     }
 
     @Override
     public CompletableFuture<Long> takeLocalSnapshot() {
-        return raft.takeLocalSnapshot();
+        return snapshots.takeLocal();
     }
 
     @Override
@@ -48,6 +48,6 @@ record RaftState(RaftNode raft, DiskGuard disk) implements SnapshotSchedule.Subj
 
     @Override
     public CompletableFuture<Long> reclaimSpace() {
-        return raft.reclaimSpace(disk::roomBytes);
+        return snapshots.reclaim(disk::roomBytes);
     }
 }

@@ -59,7 +59,7 @@ public final class Watchdog {
         if (serving != null && !raft.info().isLeader()) {
             gateway.leadership().leadershipLost(serving.term());
         }
-        Kernel kernel = raft.kernel();
+        Kernel kernel = raft.state().kernel();
         if (kernel != null) {
             hadStateAt = System.nanoTime();
         } else if (serving != null) {

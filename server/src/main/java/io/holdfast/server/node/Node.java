@@ -36,6 +36,7 @@ import io.holdfast.server.raft.FatalErrorHandler;
 import io.holdfast.server.raft.GroupMembership;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
+import io.holdfast.server.raft.RaftObservers;
 import io.holdfast.server.threads.NodeThreads;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -77,12 +78,12 @@ public final class Node implements AutoCloseable {
     private final NodeMetrics nodeMetrics;
     private final GrpcHealth grpcHealth = new GrpcHealth();
     private final ClientPort clients;
+    private final RaftSlot raft = new RaftSlot();
     private final CountDownLatch terminated = new CountDownLatch(1);
 
     private @Nullable HttpPort http;
     private @Nullable Thread joining;
     private @Nullable Housekeeper housekeeper;
-    private volatile @Nullable RaftNode raft;
     private volatile boolean closed;
 
     private Node(NodeConfig config, DataFolder folder, FatalErrorHandler fatalErrors) {
@@ -95,16 +96,14 @@ public final class Node implements AutoCloseable {
                 fatalErrors.stop(reason, cause);
             }
         };
-        AppliedState applied = new AppliedState(() -> raft);
-        this.security = applied.security(config, metrics);
+        this.security = raft.security(config, metrics);
         this.peers = new PeerDiscovery(config, security.tls().client(), folder::cluster, this::members);
         this.membership = new MembershipCheck(folder, config.members().size(), peers::identities);
         this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
         this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
-        this.view = new NodeView(config, folder, disk, security.policy(), () -> raft);
+        this.view = new NodeView(config, folder, disk, security.policy(), raft);
         this.clients = new ClientPort(config, security, view, gatewayMetrics.limits());
-        GatewaySecurity checks =
-                new GatewaySecurity(security.authenticator(), security.audit(), applied::nameForRights);
+        GatewaySecurity checks = new GatewaySecurity(security.authenticator(), security.audit(), raft::nameForRights);
         this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowDisk, checks);
         this.changes = new MemberChanges(config, peers, gateway.leadership()::version);
         this.nodeMetrics = new NodeMetrics(config, metrics, view::notReady);
@@ -148,13 +147,11 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw portInUse("raft", self.raft().toString(), e);
         }
-        NodeOperations operations =
-                new NodeOperations(config, view, gateway, changes, disk, memberDisks, () -> raft, security);
+        NodeOperations operations = new NodeOperations(config, view, gateway, changes, disk, memberDisks, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
         services.add(gateway.service().bindService());
-        services.add(
-                new AdminService(config, view, gateway, peers, changes, operations, () -> raft, gatewayMetrics.limits())
-                        .bindService());
+        services.add(new AdminService(config, view, gateway, peers, changes, operations, gatewayMetrics.limits())
+                .bindService());
         try {
             clients.open(services);
         } catch (IOException e) {
@@ -219,19 +216,18 @@ public final class Node implements AutoCloseable {
         RaftNode started = RaftNode.start(
                 config,
                 security.tls().raft(),
-                ClusterIds.group(config.cluster(), folder.cluster()),
-                folder.peerId(),
-                initialPeers(members),
-                folder.path(),
-                fatalErrors,
-                gateway.leadership(),
-                applying);
+                new RaftNode.Member(
+                        ClusterIds.group(config.cluster(), folder.cluster()),
+                        folder.peerId(),
+                        initialPeers(members),
+                        folder.path()),
+                new RaftObservers(fatalErrors, gateway.leadership(), applying));
         synchronized (this) {
             if (closed) {
                 started.close();
                 return;
             }
-            raft = started;
+            raft.set(started);
             nodeMetrics.watch(gatewayMetrics.limits(), started, gateway, disk, memberDisks);
             housekeeper = new Housekeeper(
                     config,
@@ -241,7 +237,7 @@ public final class Node implements AutoCloseable {
                     memberDisks,
                     LeaderProbe.of(config, started, peers),
                     new StallWatch(config, started, peers, gateway.leadership(), this::updateHealth),
-                    this::updateState,
+                    () -> updateState(started),
                     new Watchdog(started, gateway, membership::problem, membership::otherCluster, fatalErrors));
         }
     }
@@ -250,7 +246,7 @@ public final class Node implements AutoCloseable {
     private List<Identity> pollMembers() {
         LeaderTerm term = gateway.leaderTerm();
         List<Identity> answers = peers.identitiesInCluster();
-        RaftNode now = raft;
+        RaftNode now = raft.get().orElse(null);
         if (now != null && term != null && !now.peerSet().isChanging()) {
             changes.ifIdle(() -> gateway.leadership()
                     .raiseVersion(
@@ -260,7 +256,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void recoverLog() throws InterruptedException, IOException {
-        RaftNode now = raft;
+        RaftNode now = raft.get().orElse(null);
         if (now != null) {
             new LogRecovery(now, peers::identitiesInCluster).await();
         }
@@ -283,9 +279,9 @@ public final class Node implements AutoCloseable {
         return configured.size() == ids.size() ? configured : List.of();
     }
 
-    private void updateState() {
+    private void updateState(RaftNode started) {
         peers.followNames();
-        view.noteMembership();
+        view.noteMembership(started);
         security.policy().update();
     }
 
@@ -294,8 +290,7 @@ public final class Node implements AutoCloseable {
     }
 
     private List<RaftPeer> members() {
-        RaftNode now = raft;
-        return now == null ? List.of() : now.peers();
+        return raft.get().map(RaftNode::peers).orElse(List.of());
     }
 
     /**
@@ -368,7 +363,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void transferLeadership() {
-        RaftNode now = raft;
+        RaftNode now = raft.get().orElse(null);
         if (now == null || gateway.leaderTerm() == null || now.peers().size() < 2) {
             return;
         }
@@ -380,7 +375,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void closeRaft() {
-        RaftNode now = raft;
+        RaftNode now = raft.get().orElse(null);
         if (now != null) {
             try {
                 now.close();

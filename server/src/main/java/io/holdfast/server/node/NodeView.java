@@ -15,10 +15,9 @@ import io.holdfast.server.raft.PeerSet;
 import io.holdfast.server.raft.RaftNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,15 +31,10 @@ public final class NodeView implements NodeInfo {
     private final DataFolder folder;
     private final DiskGuard disk;
     private final NodePolicy policy;
-    private final Supplier<@Nullable RaftNode> raft;
+    private final RaftSlot raft;
     private volatile NodeState state = NodeState.FORMING;
 
-    NodeView(
-            NodeConfig config,
-            DataFolder folder,
-            DiskGuard disk,
-            NodePolicy policy,
-            Supplier<@Nullable RaftNode> raft) {
+    NodeView(NodeConfig config, DataFolder folder, DiskGuard disk, NodePolicy policy, RaftSlot raft) {
         this.policy = policy;
         this.config = config;
         this.disk = disk;
@@ -72,11 +66,7 @@ public final class NodeView implements NodeInfo {
     }
 
     /** Updates the state and the data folder when the members have changed. */
-    void noteMembership() {
-        RaftNode now = raft.get();
-        if (now == null) {
-            return;
-        }
+    void noteMembership(RaftNode now) {
         PeerSet members = now.peerSet();
         boolean isMember =
                 !members.isChanging() && members.peers().contains(now.id().toString());
@@ -93,6 +83,11 @@ public final class NodeView implements NodeInfo {
     }
 
     @Override
+    public Optional<RaftNode> raft() {
+        return raft.get();
+    }
+
+    @Override
     public NodeState state() {
         return state;
     }
@@ -100,7 +95,7 @@ public final class NodeView implements NodeInfo {
     /** Returns the identity of this node for other nodes. */
     @Override
     public Identity identity() {
-        RaftNode now = raft.get();
+        RaftNode now = raft.get().orElse(null);
         PeerSet members = now == null || now.peers().isEmpty() ? folder.peerSet() : now.peerSet();
         Identity.Builder identity = Identity.newBuilder()
                 .setCluster(config.cluster())
@@ -136,7 +131,7 @@ public final class NodeView implements NodeInfo {
     /** Returns the reason why this node is not ready; empty if it is ready. */
     @Override
     public String notReady() {
-        RaftNode now = raft.get();
+        Optional<RaftNode> now = raft.get();
         return switch (state) {
             case FORMING, NODE_STATE_UNSPECIFIED, UNRECOGNIZED ->
                 folder.peers().isEmpty()
@@ -150,7 +145,7 @@ public final class NodeView implements NodeInfo {
                 "not a member yet: run 'bin/holdfast member add "
                         + config.self().name() + "'";
             case STOPPING -> "stopping";
-            case MEMBER -> now == null ? "Raft is starting" : notReady(now);
+            case MEMBER -> now.map(this::notReady).orElse("Raft is starting");
         };
     }
 
@@ -168,13 +163,13 @@ public final class NodeView implements NodeInfo {
                             + " members run"
                     : "no leader is known";
         }
-        long committed = raft.leadersCommit();
+        long committed = raft.staleness().leadersCommit();
         if (committed < 0) {
             return "the leader has not reported its commit index yet";
         }
         long behind = committed - raft.info().getLastAppliedIndex();
         long limit = Math.max(READY_NANOS, config.raft().electionMin().toNanos());
-        if (raft.kernel() == null || raft.stalenessNanos().orElse(Long.MAX_VALUE) > limit) {
+        if (raft.state().kernel() == null || raft.staleness().nanos().orElse(Long.MAX_VALUE) > limit) {
             return behind > 0 ? "catching up: " + behind + " entries behind" : "no recent contact with a majority";
         }
         return raft.info().isLeader() && !raft.info().isLeaderReady() ? "elected, but not serving yet" : "";
@@ -182,9 +177,9 @@ public final class NodeView implements NodeInfo {
 
     @Override
     public List<Member> members() {
-        RaftNode now = raft.get();
-        if (now != null && !now.peers().isEmpty()) {
-            return now.peers().stream().map(NodeView::member).toList();
+        List<RaftPeer> peers = raft.get().map(RaftNode::peers).orElse(List.of());
+        if (!peers.isEmpty()) {
+            return peers.stream().map(NodeView::member).toList();
         }
         return config.members().stream()
                 .map(member -> Member.newBuilder()
@@ -203,7 +198,7 @@ public final class NodeView implements NodeInfo {
 
     @Override
     public boolean isElecting() {
-        RaftNode now = raft.get();
+        RaftNode now = raft.get().orElse(null);
         return now != null
                 && now.isMember()
                 && !now.stalls().isStalled() // it may never learn the result
@@ -216,8 +211,7 @@ public final class NodeView implements NodeInfo {
                 .addAllMembers(members())
                 .setCluster(cluster())
                 .setRelays(true);
-        RaftNode now = raft.get();
-        RaftPeer leader = now == null ? null : now.leader();
+        RaftPeer leader = raft.get().map(RaftNode::leader).orElse(null);
         if (leader != null && !PeerIds.node(leader.getId()).equals(config.self().name())) {
             hint.setLeader(PeerIds.node(leader.getId())).setLeaderAddress(leader.getClientAddress());
         }
@@ -226,6 +220,6 @@ public final class NodeView implements NodeInfo {
 
     @Override
     public boolean hasObject(String name) {
-        return new AppliedState(raft).hasName(name);
+        return raft.hasName(name);
     }
 }

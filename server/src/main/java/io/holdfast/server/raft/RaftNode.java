@@ -2,27 +2,20 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.protocol.v1.LogEnd;
-import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
+import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.SocketRpc;
-import io.holdfast.statemachine.Kernel;
-import io.holdfast.statemachine.SnapshotAnswer;
-import io.holdfast.statemachine.StateCursor;
-import io.holdfast.statemachine.access.Caller;
-import io.holdfast.statemachine.store.StoreStatistics;
+import io.holdfast.statemachine.store.BufferedStore;
+import io.holdfast.statemachine.store.RocksStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
-import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -31,26 +24,30 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Member of the Raft group. Starts Ratis on this node, takes snapshots, and reports the state of the group. */
+/** Member of the Raft group. Starts Ratis on this node, and reports the state of the group. */
 public final class RaftNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+    /**
+     * Place of this node in its group.
+     *
+     * @param cluster the group of the node's cluster ({@link ClusterIds#group})
+     * @param self the peer id of this node
+     * @param peers the members that form the group; empty if this node waits until the leader adds it
+     * @param folder the data folder
+     */
+    public record Member(RaftGroupId cluster, RaftPeerId self, Collection<RaftPeer> peers, Path folder) {}
 
     private final RaftServer server;
     private final ReplicatedState state;
-    private final StalenessTracker staleness = new StalenessTracker(System::nanoTime);
+    private final Staleness staleness;
     private final RaftServer.Division division;
     private final MemberProgress progress;
     private final GroupFolder group;
     private final NodeHooks hooks;
     private final Stalls stalls;
     private final LogMark mark;
-    private final PeerReports reports;
     /** A new id for each start: Ratis answers a known pair of client and call from its cache. */
     private final ClientId clientId = ClientId.randomId();
 
@@ -67,43 +64,29 @@ public final class RaftNode implements AutoCloseable {
         this.group = group;
         this.hooks = hooks;
         this.stalls = stalls;
-        this.reports = hooks.reports();
+        this.staleness = new Staleness(division, hooks.reports());
         this.mark = mark;
         this.snapshots = new SnapshotWriter(division, group, state, progress);
     }
 
-    /**
-     * Starts Raft on this node. Its log must have passed {@link LogCheck}.
-     *
-     * @param cluster the group of the node's cluster ({@link ClusterIds#group})
-     * @param self the peer id of this node
-     * @param peers the members that form the group; empty if this node waits until the leader adds it
-     * @param folder the data folder
-     */
-    public static RaftNode start(
-            NodeConfig config,
-            Optional<PortTls> tls,
-            RaftGroupId cluster,
-            RaftPeerId self,
-            Collection<RaftPeer> peers,
-            Path folder,
-            FatalErrorHandler fatalErrors,
-            LeadershipListener listener,
-            ApplyMetrics metrics)
+    /** Starts Raft on this node. Its log must have passed {@link LogCheck}. */
+    public static RaftNode start(NodeConfig config, Optional<PortTls> tls, Member member, RaftObservers observers)
             throws IOException {
-        GroupFolder group = GroupFolder.of(cluster, folder);
+        Path folder = member.folder();
+        ApplyMetrics metrics = observers.metrics();
+        GroupFolder group = GroupFolder.of(member.cluster(), folder);
         FileTrees.createPrivate(group.storage());
-        ReplicatedState state = new ReplicatedState(
+        LiveState live = new LiveState(
                 folder.resolve("store"),
-                fatalErrors,
-                listener,
-                metrics,
+                store -> new BufferedStore(
+                        new WatchedStore(RocksStore.open(store), metrics.waits().of(DiskWaits.Part.STORE))),
                 config.limits().counts().stateHashes());
+        ReplicatedState state = new ReplicatedState(live, observers);
         Stalls stalls = new Stalls(metrics.waits(), config.raft().electionMax());
-        NodeHooks hooks = NodeHooks.of(config, tls, folder, group, state.followers(), stalls, metrics);
+        NodeHooks hooks = NodeHooks.of(config, tls, folder, group, state.leaderEvent().followers, stalls, metrics);
         RaftServer server = RaftServer.newBuilder()
-                .setServerId(self)
-                .setGroup(RaftGroup.valueOf(group.id(), peers))
+                .setServerId(member.self())
+                .setGroup(RaftGroup.valueOf(group.id(), member.peers()))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(hooks.timeout())
                 .setParameters(SocketRpc.parameters(hooks))
@@ -112,7 +95,8 @@ public final class RaftNode implements AutoCloseable {
         try {
             hooks.timeout().attach(server.getDivision(group.id()));
             server.start();
-            LogMark mark = LogMark.follow(folder, self.toString(), state::getLastAppliedTermIndex, metrics.waits());
+            LogMark mark =
+                    LogMark.follow(folder, member.self().toString(), state::getLastAppliedTermIndex, metrics.waits());
             return new RaftNode(server, group, state, hooks, mark, stalls);
         } catch (IOException | RuntimeException e) {
             server.close();
@@ -121,31 +105,16 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /**
-     * Takes a snapshot on this node. The future returns the index of the snapshot. If it fails, the node keeps its log
-     * and continues.
-     */
-    public CompletableFuture<Long> takeSnapshot() {
-        return snapshots.take();
+    public LiveState state() {
+        return state.live;
     }
 
-    /** Takes a snapshot from which this node can restart. Ratis does not receive it, so the log stays. */
-    public CompletableFuture<Long> takeLocalSnapshot() {
-        return snapshots.takeLocal();
+    public SnapshotWriter snapshots() {
+        return snapshots;
     }
 
-    /**
-     * Frees the space of deleted data, and takes a snapshot. The future returns its index.
-     *
-     * @param room returns the bytes that may be written meanwhile
-     */
-    public CompletableFuture<Long> reclaimSpace(LongSupplier room) {
-        return snapshots.reclaim(room);
-    }
-
-    /** Returns for how many nanoseconds the last snapshot prevented this node from applying entries. */
-    public long snapshotPauseNanos() {
-        return state.snapshotPauseNanos();
+    public Staleness staleness() {
+        return staleness;
     }
 
     /** Returns the state of the group that this node knows. */
@@ -170,24 +139,6 @@ public final class RaftNode implements AutoCloseable {
 
     public long committedIndex() {
         return division.getRaftLog().getLastCommittedIndex();
-    }
-
-    /**
-     * Returns the commit index that the leader has reported; -1 if it has reported none since this node started. The
-     * commit index of this node itself never exceeds its own log.
-     */
-    public long leadersCommit() {
-        RaftPeerId leader = division.getInfo().getLeaderId();
-        StalenessTracker.LeaderReport report = reports.ofLeader(info().getCurrentTerm());
-        if (report != null) { // Ratis ignores the commit index in a request that does not fit its log
-            return report.committed();
-        }
-        return division.getCommitInfos().stream()
-                .filter(info -> leader != null
-                        && leader.equals(RaftPeerId.valueOf(info.getServer().getId())))
-                .mapToLong(RaftProtos.CommitInfoProto::getCommitIndex)
-                .findFirst()
-                .orElse(-1);
     }
 
     /** Returns the milliseconds since this node, as a follower, has received a message from its leader. */
@@ -221,7 +172,7 @@ public final class RaftNode implements AutoCloseable {
     public void noteProgress() {
         hooks.elections().observe(info().getCurrentTerm(), info().getLeaderId() != null);
         long applied = info().getLastAppliedIndex();
-        stalls.noteApplied(applied, kernel() != null && committedIndex() > applied);
+        stalls.noteApplied(applied, state.live.kernel() != null && committedIndex() > applied);
     }
 
     /** Stops the heartbeats of a term, so that the others elect a leader. It needs no disk and no lock of Ratis. */
@@ -256,115 +207,10 @@ public final class RaftNode implements AutoCloseable {
         return PeerSet.of(division.getRaftConf());
     }
 
-    /** Opens a cursor on the state that this node has applied. The caller closes it. */
-    public StateCursor openCursor() throws IOException {
-        return state.read(live -> live.kernel().openCursor())
-                .orElseThrow(() -> new IOException("this node is installing a snapshot; use another node"));
-    }
-
-    public StoreStatistics storeStatistics() {
-        return state.read(live -> live.store().statistics()).orElse(StoreStatistics.NONE);
-    }
-
-    /**
-     * Returns the kernel; null while a snapshot is being installed. Any thread may call the methods of the kernel that
-     * return statistics.
-     */
-    public @Nullable Kernel kernel() {
-        return state.kernel();
-    }
-
-    /** Answers a query from the state that this node has applied. Returns null while a snapshot is being installed. */
-    public @Nullable SnapshotAnswer answerStale(Query query, Caller caller) {
-        return state.read(live -> live.kernel().answerStale(query, caller)).orElse(null);
-    }
-
-    public StateHashService hashes() {
-        return state.hashes();
-    }
-
-    /** Updates the staleness of this node's state. Housekeeping calls this method periodically. */
-    public void updateStaleness() {
-        StalenessTracker.LeaderReport report = lastReport();
-        staleness.update(report, info().getLastAppliedIndex());
-    }
-
-    /**
-     * Returns an upper bound on the staleness of this node's state in nanoseconds. Returns empty if the node has not
-     * caught up since it started.
-     */
-    public OptionalLong stalenessNanos() {
-        updateStaleness();
-        return staleness.stalenessNanos();
-    }
-
-    /** Returns whether this node had caught up with a leader at some time since it started. It does not block. */
-    public boolean hasCaughtUp() {
-        return staleness.stalenessNanos().isPresent();
-    }
-
-    /**
-     * Returns the last report of the commit index by a leader. Returns null if this node has none, or if the report
-     * does not cover all earlier entries: a leader's commit index covers the entries of earlier terms only after it has
-     * committed one of its own term.
-     */
-    private StalenessTracker.@Nullable LeaderReport lastReport() {
-        DivisionInfo info = info();
-        long now = System.nanoTime();
-        long term = info.getCurrentTerm();
-        if (!isMember() || state.getLastAppliedTermIndex().getTerm() != term) {
-            return null;
-        }
-        if (!info.isLeaderReady()) {
-            return reports.ofLeader(term);
-        }
-        // The leader confirms entries only after it has applied them, so its state is current until another leader
-        // replaces it.
-        List<RaftPeerId> others = peers().stream()
-                .map(RaftPeer::getId)
-                .filter(peer -> !peer.equals(id()))
-                .toList();
-        OptionalLong at = reports.majorityAt(term, others, now);
-        return at.isPresent() ? new StalenessTracker.LeaderReport(term, at.getAsLong(), 0, at.getAsLong()) : null;
-    }
-
-    public SinceSnapshot sinceSnapshot() {
-        return state.sinceSnapshot();
-    }
-
-    /** Returns the number of entries since the last snapshot that Ratis has received. */
-    public long entriesSinceSnapshot() {
-        return info().getLastAppliedIndex() - snapshotIndex();
-    }
-
-    /** Returns the index of the latest snapshot; 0 if there is none. */
-    public long snapshotIndex() {
-        FileListSnapshotInfo latest = state.getLatestSnapshot();
-        return latest == null ? 0 : latest.getIndex();
-    }
-
-    /** Returns whether a follower that was sent a snapshot still needs the log after it. */
-    public boolean isLogNeeded() {
-        return state.followers().needLog();
-    }
-
     /** Updates the state of the followers. Housekeeping calls this method periodically. */
     public void watchFollowers() {
-        state.followers().tick(division.getRaftLog().getNextIndex() - 1);
+        state.leaderEvent().followers.tick(division.getRaftLog().getNextIndex() - 1);
         progress.tick();
-    }
-
-    /** Deletes the folders of failed snapshot installations. Housekeeping calls it periodically. */
-    public void deleteAbandonedInstalls() {
-        try {
-            SnapshotInstallRecovery.deleteAbandoned(group.path());
-        } catch (IOException e) { // Ratis renames the folder in use when it is complete
-            LOG.info("abandoned snapshot installations not deleted; will retry cause={}", e.toString());
-        }
-    }
-
-    public long logBytes() {
-        return FileTrees.bytes(group.log());
     }
 
     /** Returns whether Ratis runs. A Ratis server that has closed itself does not restart. */

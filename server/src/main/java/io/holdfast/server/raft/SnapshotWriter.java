@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes the snapshots of a node on a thread of its own, and deletes the log and the snapshots that they replace. */
-final class SnapshotWriter implements AutoCloseable {
+public final class SnapshotWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
     private static final long TIMEOUT_MILLIS = 60_000;
 
@@ -42,8 +42,11 @@ final class SnapshotWriter implements AutoCloseable {
         this.writing = NodeThreads.single("snapshots-" + division.getId());
     }
 
-    /** Takes a snapshot, and purges the log before it. The future returns its index. */
-    CompletableFuture<Long> take() {
+    /**
+     * Takes a snapshot, and purges the log before it. The future returns its index. If it fails, the node keeps its log
+     * and continues.
+     */
+    public CompletableFuture<Long> take() {
         return take(false);
     }
 
@@ -52,8 +55,9 @@ final class SnapshotWriter implements AutoCloseable {
      *
      * @param room returns the bytes that may be written meanwhile
      */
-    CompletableFuture<Long> reclaim(LongSupplier room) {
-        return CompletableFuture.runAsync(() -> state.compact(room), writing).thenCompose(compacted -> take(true));
+    public CompletableFuture<Long> reclaim(LongSupplier room) {
+        return CompletableFuture.runAsync(() -> state.live.compact(room), writing)
+                .thenCompose(compacted -> take(true));
     }
 
     private CompletableFuture<Long> take(boolean replacesAll) {
@@ -69,16 +73,16 @@ final class SnapshotWriter implements AutoCloseable {
                         writing);
     }
 
-    /** Takes a snapshot that only serves a restart. The future returns its index. */
-    CompletableFuture<Long> takeLocal() {
+    /** Takes a snapshot that only serves a restart. Ratis does not receive it, so the log stays. */
+    public CompletableFuture<Long> takeLocal() {
         return write(true);
     }
 
     private CompletableFuture<Long> write(boolean isLocal) {
-        return CompletableFuture.supplyAsync(() -> state.writeSnapshot(isLocal), writing)
+        return CompletableFuture.supplyAsync(() -> state.snapshots.write(isLocal), writing)
                 .thenCompose(index -> {
                     if (index < 0) {
-                        String why = state.snapshotFailure();
+                        String why = state.snapshots.failure();
                         return CompletableFuture.failedFuture(new IOException(
                                 why.isEmpty() ? "this node has no state for a snapshot yet; try again later" : why));
                     }
@@ -122,13 +126,51 @@ final class SnapshotWriter implements AutoCloseable {
     private void deleteOld(boolean all) {
         try {
             if (all) {
-                state.getStateMachineStorage().deleteEarlier();
+                state.snapshots.folder.deleteEarlier();
             } else {
-                state.getStateMachineStorage().deleteOld();
+                state.snapshots.folder.deleteOld();
             }
         } catch (IOException e) {
             LOG.warn("old snapshots not deleted; will retry after the next snapshot", e);
         }
+    }
+
+    /** Returns for how many nanoseconds the last snapshot prevented this node from applying entries. */
+    public long pauseNanos() {
+        return state.snapshots.pauseNanos();
+    }
+
+    public SinceSnapshot since() {
+        return state.snapshots.since;
+    }
+
+    /** Returns the number of entries since the last snapshot that Ratis has received. */
+    public long entriesSince() {
+        return division.getInfo().getLastAppliedIndex() - latestIndex();
+    }
+
+    /** Returns the index of the latest snapshot; 0 if there is none. */
+    public long latestIndex() {
+        FileListSnapshotInfo latest = state.getLatestSnapshot();
+        return latest == null ? 0 : latest.getIndex();
+    }
+
+    /** Returns whether a follower that was sent a snapshot still needs the log after it. */
+    public boolean isLogNeeded() {
+        return state.leaderEvent().followers.needLog();
+    }
+
+    /** Deletes the folders of failed snapshot installations. Housekeeping calls it periodically. */
+    public void deleteAbandonedInstalls() {
+        try {
+            SnapshotInstallRecovery.deleteAbandoned(group.path());
+        } catch (IOException e) { // Ratis renames the folder in use when it is complete
+            LOG.info("abandoned snapshot installations not deleted; will retry cause={}", e.toString());
+        }
+    }
+
+    public long logBytes() {
+        return FileTrees.bytes(group.log());
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.holdfast.server.raft.LeadershipListener;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
+import io.holdfast.server.raft.RaftObservers;
 import io.holdfast.server.raft.ReplicatedLog;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.StateCursor;
@@ -56,16 +57,18 @@ final class RecordingNode implements AutoCloseable {
         this.raft = RaftNode.start(
                 config,
                 Optional.empty(),
-                id,
-                data.peerId(),
-                List.of(PeerIds.peer(
+                new RaftNode.Member(
+                        id,
                         data.peerId(),
-                        config.self().raft().toString(),
-                        config.self().client().toString())),
-                data.path(),
-                (reason, cause) -> log.obtrudeException(new AssertionError(reason, cause)),
-                new Listener(),
-                new ApplyMetrics(new SimpleMeterRegistry()));
+                        List.of(PeerIds.peer(
+                                data.peerId(),
+                                config.self().raft().toString(),
+                                config.self().client().toString())),
+                        data.path()),
+                new RaftObservers(
+                        (reason, cause) -> log.obtrudeException(new AssertionError(reason, cause)),
+                        new Listener(),
+                        new ApplyMetrics(new SimpleMeterRegistry())));
     }
 
     /** Appends an entry, and waits until it is applied. */
@@ -76,7 +79,7 @@ final class RecordingNode implements AutoCloseable {
     /** Takes a snapshot, and copies it to the folder {@code snapshots}. */
     void snapshot() throws Exception {
         snapshotBefore = lastSnapshot;
-        lastSnapshot = "snapshot_1_" + raft.takeSnapshot().get(1, MINUTES);
+        lastSnapshot = "snapshot_1_" + raft.snapshots().take().get(1, MINUTES);
         copy(lastSnapshot, group.resolve("sm"), folder.resolve("snapshots"));
     }
 
@@ -90,7 +93,7 @@ final class RecordingNode implements AutoCloseable {
     }
 
     void backup() throws IOException {
-        try (StateCursor state = raft.openCursor();
+        try (StateCursor state = raft.state().openCursor();
                 OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("state.backup")))) {
             BackupHeader header = BackupHeader.newBuilder()
                     .setCluster(config.cluster())

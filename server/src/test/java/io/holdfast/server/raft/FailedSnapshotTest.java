@@ -110,12 +110,11 @@ class FailedSnapshotTest {
                 .build();
         storage.initialize();
         state = new ReplicatedState(
-                folder.resolve("store"),
-                (why, cause) -> fatalErrors.add(why),
-                new NoListener(),
-                new ApplyMetrics(new SimpleMeterRegistry()),
-                1,
-                path -> store);
+                new LiveState(folder.resolve("store"), path -> store, 1),
+                new RaftObservers(
+                        (why, cause) -> fatalErrors.add(why),
+                        new NoListener(),
+                        new ApplyMetrics(new SimpleMeterRegistry())));
         state.initialize(server(), RaftGroupId.valueOf(UUID.randomUUID()), storage);
         apply(1);
     }
@@ -174,56 +173,56 @@ class FailedSnapshotTest {
     void snapshot_thatTheStoreCannotWrite_haltsNothing_leavesNothing_andIsTakenLater() throws IOException {
         store.failure = new StoreException("No space left on device", new IOException());
 
-        assertThat(state.writeSnapshot(false)).isEqualTo(-1);
-        assertThat(state.announceSnapshot()).isEqualTo(-1);
+        assertThat(state.snapshots.write(false)).isEqualTo(-1);
+        assertThat(state.snapshots.announce()).isEqualTo(-1);
 
         assertThat(fatalErrors).isEmpty();
         assertThat(kept()).isEmpty();
-        assertThat(state.snapshotFailure()).isEqualTo("No space left on device");
-        assertThat(state.sinceSnapshot().bytes()).isPositive();
+        assertThat(state.snapshots.failure()).isEqualTo("No space left on device");
+        assertThat(state.snapshots.since.bytes()).isPositive();
 
         apply(2);
         store.failure = null;
-        assertThat(state.announceSnapshot()).isEqualTo(2);
+        assertThat(state.snapshots.announce()).isEqualTo(2);
         assertThat(kept()).containsExactly("snapshot_1_2");
-        assertThat(state.snapshotFailure()).isEmpty();
+        assertThat(state.snapshots.failure()).isEmpty();
     }
 
     @Test
     void snapshot_isAnnouncedOnce_andLaterEntriesCountForTheNextOne() throws IOException {
-        assertThat(state.writeSnapshot(false)).isEqualTo(1);
-        assertThat(state.sinceSnapshot().bytes()).isZero();
+        assertThat(state.snapshots.write(false)).isEqualTo(1);
+        assertThat(state.snapshots.since.bytes()).isZero();
         apply(2);
 
-        assertThat(state.announceSnapshot()).isEqualTo(1);
+        assertThat(state.snapshots.announce()).isEqualTo(1);
         assertThat(kept()).containsExactly("snapshot_1_1");
-        assertThat(state.sinceSnapshot().bytes()).isPositive();
+        assertThat(state.snapshots.since.bytes()).isPositive();
 
-        assertThat(state.announceSnapshot()).isEqualTo(2);
+        assertThat(state.snapshots.announce()).isEqualTo(2);
         assertThat(kept()).containsExactly("snapshot_1_1", "snapshot_1_2");
     }
 
     @Test
     void localSnapshot_replacesThePreviousOne_andOnlyARestartUsesIt() throws IOException {
-        state.writeSnapshot(true);
+        state.snapshots.write(true);
         apply(2);
-        assertThat(state.sinceSnapshot().applyNanos()).isPositive();
-        state.writeSnapshot(true);
+        assertThat(state.snapshots.since.applyNanos()).isPositive();
+        state.snapshots.write(true);
 
         assertThat(kept()).containsExactly("snapshot_1_2");
         assertThat(state.getLatestSnapshot()).isNull();
         assertThat(SnapshotFolder.latestIn(folder.resolve("group/sm")).getIndex())
                 .isEqualTo(2);
-        assertThat(state.sinceSnapshot().applyNanos()).isZero();
-        assertThat(state.sinceSnapshot().bytes()).isPositive();
+        assertThat(state.snapshots.since.applyNanos()).isZero();
+        assertThat(state.snapshots.since.bytes()).isPositive();
     }
 
     @Test
     void snapshot_ofTheSameState_isTheOneThatIsThere() throws IOException {
-        state.writeSnapshot(false);
+        state.snapshots.write(false);
         Files.writeString(folder.resolve("group/sm/snapshot_1_1/mark"), "");
 
-        assertThat(state.writeSnapshot(false)).isEqualTo(1);
+        assertThat(state.snapshots.write(false)).isEqualTo(1);
 
         assertThat(kept()).containsExactly("snapshot_1_1");
         assertThat(folder.resolve("group/sm/snapshot_1_1/mark")).exists();

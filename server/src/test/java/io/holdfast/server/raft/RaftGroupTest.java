@@ -66,13 +66,12 @@ class RaftGroupTest {
                     RaftNode.start(
                             configs.node(name),
                             Optional.empty(),
-                            group,
-                            peer.getId(),
-                            peers,
-                            Files.createDirectories(folder.resolve(name)),
-                            (reason, cause) -> fatalErrors.add(reason),
-                            listener(name),
-                            new ApplyMetrics(new SimpleMeterRegistry())));
+                            new RaftNode.Member(
+                                    group, peer.getId(), peers, Files.createDirectories(folder.resolve(name))),
+                            new RaftObservers(
+                                    (reason, cause) -> fatalErrors.add(reason),
+                                    listener(name),
+                                    new ApplyMetrics(new SimpleMeterRegistry()))));
         }
         eventually("a node leads", PATIENCE, () -> log != null);
         log.append(batch()).join();

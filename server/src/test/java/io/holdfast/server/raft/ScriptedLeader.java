@@ -66,19 +66,17 @@ final class ScriptedLeader implements AutoCloseable {
         follower = RaftNode.start(
                 configs.node("n2"),
                 Optional.empty(),
-                GROUP,
-                peers.get(1).getId(),
-                peers,
-                data,
-                (reason, cause) -> fatalErrors.add(reason),
-                new LeadershipListener() {
-                    @Override
-                    public void leadershipGained(long term, Kernel kernel, ReplicatedLog log) {}
+                new RaftNode.Member(GROUP, peers.get(1).getId(), peers, data),
+                new RaftObservers(
+                        (reason, cause) -> fatalErrors.add(reason),
+                        new LeadershipListener() {
+                            @Override
+                            public void leadershipGained(long term, Kernel kernel, ReplicatedLog log) {}
 
-                    @Override
-                    public void leadershipLost(long term) {}
-                },
-                new ApplyMetrics(new SimpleMeterRegistry()));
+                            @Override
+                            public void leadershipLost(long term) {}
+                        },
+                        new ApplyMetrics(new SimpleMeterRegistry())));
         Endpoint address = configs.member("n2").raft();
         socket = new Socket(address.host(), address.port());
         socket.setTcpNoDelay(true);

@@ -52,7 +52,7 @@ class SnapshotInstallIT {
                 Recording recording = new Recording()) {
             leader.commit(TermIndex.INITIAL_VALUE, 1, 9);
             leader.commit(TermIndex.valueOf(1, 9), 2, OLD.getIndex());
-            leader.follower.takeSnapshot().join();
+            leader.follower.snapshots().take().join();
             List<InstallSnapshotRequestProto> chunks = leader.snapshot(NEW, folder);
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
@@ -93,9 +93,9 @@ class SnapshotInstallIT {
 
         try (ScriptedLeader leader = new ScriptedLeader(folder.resolve(last.name()))) {
             boolean isInstalled = last.compareTo(Step.NEW_MOVED_IN) >= 0;
-            assertThat(leader.follower.kernel().appliedIndex()).isEqualTo((isInstalled ? NEW : OLD).getIndex());
+            assertThat(leader.follower.state().kernel().appliedIndex()).isEqualTo((isInstalled ? NEW : OLD).getIndex());
             leader.commit(isInstalled ? NEW : OLD, 2, 110);
-            assertThat(leader.follower.kernel().appliedIndex()).isEqualTo(110);
+            assertThat(leader.follower.state().kernel().appliedIndex()).isEqualTo(110);
         }
     }
 

@@ -24,7 +24,7 @@ class StaleFollowerTest {
     /** The leader commits entries after {@code replacedAt}, so the follower must be at least that old. */
     private static void requireOlderThan(long replacedAt, ScriptedLeader leader) {
         long trueAge = System.nanoTime() - replacedAt;
-        assertThat(leader.follower.stalenessNanos().orElseThrow()).isGreaterThanOrEqualTo(trueAge);
+        assertThat(leader.follower.staleness().nanos().orElseThrow()).isGreaterThanOrEqualTo(trueAge);
     }
 
     @Test
@@ -35,7 +35,7 @@ class StaleFollowerTest {
             AppendEntriesRequestProto.Builder request = leader.heartbeat(TERM, APPLIED.getIndex());
             request.getServerRequestBuilder().setTimeoutMs(-1);
             leader.send(request);
-            assertThat(leader.follower.stalenessNanos()).isEmpty();
+            assertThat(leader.follower.staleness().nanos()).isEmpty();
 
             request = leader.heartbeat(TERM, APPLIED.getIndex());
             request.getServerRequestBuilder().setTimeoutMs(System.nanoTime() - confirmedAt);
@@ -48,7 +48,7 @@ class StaleFollowerTest {
     void age_isAnUpperBound_untilTheFollowerHasCaughtUp() throws IOException {
         try (ScriptedLeader leader = new ScriptedLeader(folder.resolve("data"))) {
             leader.commit(TermIndex.INITIAL_VALUE, TERM, APPLIED.getIndex());
-            assertThat(leader.follower.stalenessNanos())
+            assertThat(leader.follower.staleness().nanos())
                     .as("the first request of a connection may have any age")
                     .isEmpty();
             leader.send(leader.heartbeat(TERM, APPLIED.getIndex()));
@@ -61,7 +61,7 @@ class StaleFollowerTest {
 
             leader.send(leader.heartbeat(TERM, COMMITTED.getIndex()).setPreviousLog(COMMITTED.toProto()));
             requireOlderThan(replacedAt, leader);
-            assertThat(leader.follower.leadersCommit()).isEqualTo(COMMITTED.getIndex());
+            assertThat(leader.follower.staleness().leadersCommit()).isEqualTo(COMMITTED.getIndex());
 
             leader.send(chunks.subList(0, chunks.size() - 1));
             requireOlderThan(replacedAt, leader);
@@ -69,7 +69,7 @@ class StaleFollowerTest {
             leader.send(chunks.subList(chunks.size() - 1, chunks.size()));
             leader.awaitApplied(COMMITTED.getIndex());
             leader.send(leader.heartbeat(TERM, COMMITTED.getIndex()));
-            assertThat(leader.follower.stalenessNanos().orElseThrow()).isLessThan(System.nanoTime() - replacedAt);
+            assertThat(leader.follower.staleness().nanos().orElseThrow()).isLessThan(System.nanoTime() - replacedAt);
         }
     }
 }

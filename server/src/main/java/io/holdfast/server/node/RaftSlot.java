@@ -14,15 +14,26 @@ import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.access.Policy;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of the applied state for the checks of callers.
- *
- * @param raft returns null until Raft has started
+ * Holds the member of the Raft group. The ports of a node open before Raft starts, so the checks of callers read the
+ * applied state through this class. Safe for any thread.
  */
-record AppliedState(Supplier<@Nullable RaftNode> raft) {
+final class RaftSlot {
+    private volatile Optional<RaftNode> raft = Optional.empty();
+
+    /** Returns the member; empty until Raft has started. */
+    Optional<RaftNode> get() {
+        return raft;
+    }
+
+    void set(RaftNode started) {
+        raft = Optional.of(started);
+    }
+
     /**
      * Creates the parts that protect the ports of the node.
      *
@@ -38,34 +49,31 @@ record AppliedState(Supplier<@Nullable RaftNode> raft) {
     }
 
     private @Nullable Policy policy() {
-        RaftNode now = raft.get();
-        Kernel kernel = now == null ? null : now.kernel();
-        return kernel == null ? null : kernel.policy();
+        return raft.map(now -> now.state().kernel()).map(Kernel::policy).orElse(null);
     }
 
     private boolean hasCaughtUp() {
-        RaftNode now = raft.get();
-        return now != null && now.hasCaughtUp();
+        return raft.filter(now -> now.staleness().hasCaughtUp()).isPresent();
     }
 
     /** Returns the name that decides the rights to an object; null if it is not known. */
     @Nullable
     String nameForRights(long object) {
-        RaftNode now = raft.get();
-        try (StateCursor state = now == null ? null : now.openCursor()) {
-            return state == null ? null : state.nameForRights(object);
-        } catch (IOException e) {
-            return null; // the node installs a snapshot, so it does not lead any more
-        }
+        return read(state -> state.nameForRights(object)).orElse(null);
     }
 
     /** Returns whether an object has this name; false if that is not known. */
     boolean hasName(String name) {
-        RaftNode now = raft.get();
-        try (StateCursor state = now == null ? null : now.openCursor()) {
-            return state != null && state.hasName(name);
-        } catch (IOException e) {
-            return false; // the node installs a snapshot, so it does not lead any more
-        }
+        return read(state -> state.hasName(name)).orElse(false);
+    }
+
+    private <T> Optional<T> read(Function<StateCursor, @Nullable T> reader) {
+        return raft.flatMap(now -> {
+            try (StateCursor state = now.state().openCursor()) {
+                return Optional.ofNullable(reader.apply(state));
+            } catch (IOException e) {
+                return Optional.empty(); // the node installs a snapshot, so it does not lead any more
+            }
+        });
     }
 }
