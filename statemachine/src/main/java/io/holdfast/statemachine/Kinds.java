@@ -216,9 +216,8 @@ public final class Kinds implements KindRegistry {
     /** Describes a command that may create an object. It uses the object that the new one changes, if there is one. */
     private Call<ApplyContext, CommandOutcome> creation(
             Parameters parameters, Function<ApplyContext, CommandOutcome> machine) {
-        long partner = parameters.hasCondition()
-                ? parameters.getCondition().getLock()
-                : parameters.getQueue().getDeadLetter();
+        Kind kind = kindOf(parameters);
+        long partner = kind == Kind.KIND_UNSPECIFIED ? 0 : of(kind).partnerOf(parameters);
         return Call.of(0, partner, Right.RIGHT_WRITE, SMALL, machine);
     }
 

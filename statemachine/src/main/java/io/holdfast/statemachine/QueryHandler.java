@@ -50,7 +50,9 @@ final class QueryHandler {
 
     /** Answers the query from the state of the context. */
     Answer answer(ReadContext context, Query query, Caller caller) {
-        QueryCheck check = new QueryCheck(new ObjectRights(policy.get(), context.view(), caller));
+        QueryCheck check = new QueryCheck(
+                new ObjectRights(policy.get(), context.view(), caller),
+                kind -> kinds.of(kind).inspectsValues());
         Call<ReadContext, Answer.Builder> call = kinds.describe(query);
         Refusal denied = check.refusal(query, call);
         if (denied != null) {

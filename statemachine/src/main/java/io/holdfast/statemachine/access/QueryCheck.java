@@ -13,11 +13,16 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a caller has the rights for a query, and limits inspections and lists of names. */
-public record QueryCheck(ObjectRights rights) {
+/**
+ * Checks that a caller has the rights for a query, and limits inspections and lists of names.
+ *
+ * @param inspectsValues tests whether the inspections of a kind contain values
+ */
+public record QueryCheck(ObjectRights rights, Predicate<Kind> inspectsValues) {
     /** Keys of the table NAMES from {@code from} (inclusive) to {@code to} (exclusive). */
     public record NameRange(Key from, Key to) {}
 
@@ -54,7 +59,7 @@ public record QueryCheck(ObjectRights rights) {
     /** Allows the users of an object to inspect it, unless the inspection contains its values. */
     private boolean mayInspect(long object) {
         ObjectRow row = rights.row(object);
-        boolean hasValues = row != null && (row.getKind() == Kind.KIND_VALUE || row.getKind() == Kind.KIND_ARRAY);
+        boolean hasValues = row != null && inspectsValues.test(row.getKind());
         return rights.allows(Right.RIGHT_READ, object)
                 || rights.allows(Right.RIGHT_MANAGE, object)
                 || (!hasValues && rights.allows(Right.RIGHT_WRITE, object));

@@ -198,6 +198,11 @@ public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
     }
 
     @Override
+    public boolean inspectsValues() {
+        return true;
+    }
+
+    @Override
     public void describe(Parameters parameters, ParameterText text) {
         text.add("typecode", parameters.getArray().getTypecode());
         text.add("length", parameters.getArray().getLength());

@@ -45,11 +45,21 @@ public interface KindMachine {
         return parameters;
     }
 
+    /** Returns the object that a new object with these parameters changes, so that its creator needs rights; or 0. */
+    default long partnerOf(Parameters parameters) {
+        return 0;
+    }
+
     /** Adds the parameters that differ from their defaults to a text for people. */
     default void describe(Parameters parameters, ParameterText text) {}
 
     /** Adds the state of the object to the inspection. */
     void inspect(ReadContext context, ObjectId object, Inspection.Builder inspection);
+
+    /** Returns whether an inspection contains values, so that the right to write is not enough for it. */
+    default boolean inspectsValues() {
+        return false;
+    }
 
     // References and contents.
 

@@ -263,6 +263,11 @@ public final class ConditionMachine extends TypedMachine<ConditionRow, Condition
     }
 
     @Override
+    public long partnerOf(Parameters parameters) {
+        return parameters.getCondition().getLock();
+    }
+
+    @Override
     public void describe(Parameters parameters, ParameterText text) {
         text.add("lock", parameters.getCondition().getLock());
     }

@@ -101,6 +101,11 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
     }
 
     @Override
+    public boolean inspectsValues() {
+        return true;
+    }
+
+    @Override
     public void describe(Parameters parameters, ParameterText text) {
         text.add("typecode", parameters.getValue().getTypecode());
     }

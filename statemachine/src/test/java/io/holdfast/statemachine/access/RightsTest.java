@@ -25,13 +25,16 @@ import io.holdfast.protocol.v1.QueueGet;
 import io.holdfast.protocol.v1.QueueParameters;
 import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.Reference;
+import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.UserChange;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.Script;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -82,6 +85,21 @@ class RightsTest {
                 .hasSizeGreaterThan(20)
                 .allSatisfy(query ->
                         assertThat(ask("x", query).getRefused().getCode()).isEqualTo(RefusalCode.PERMISSION_DENIED));
+    }
+
+    @Test
+    void callWithSeveralObjects_needsTheRightToEachOfThem() {
+        root.add("x", "write o/A");
+        script.play("o open o/A lock | o created\no open o/B lock | o created");
+        Call.Use allowed = new Call.Use(script.object("o/A").value(), Right.RIGHT_WRITE);
+        Call.Use denied = new Call.Use(script.object("o/B").value(), Right.RIGHT_WRITE);
+        CommandCheck check = new CommandCheck(
+                new ObjectRights(script.kernel().policy(), script.view(), new Caller(root.id("x"), 0)));
+        Function<List<Call.Use>, Refusal> refusal = uses -> check.refusal(
+                Command.getDefaultInstance(), new Call<>(0, uses, Call.ResultSize.SMALL, false, context -> context));
+
+        assertThat(refusal.apply(List.of(allowed, allowed))).isNull();
+        assertThat(refusal.apply(List.of(allowed, denied)).getDetail()).contains("the object " + denied.object());
     }
 
     private static <B extends Message.Builder> List<B> operations(Supplier<B> empty, long object) {

@@ -4,7 +4,6 @@ package io.holdfast.server.gateway.admission;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
-import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.access.Call;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -55,15 +54,15 @@ public final class ResultSizes {
         estimates = new AtomicIntegerArray(first);
     }
 
-    /** Returns the estimated bytes of the request's result.  */
-    public int estimate(Request request) {
-        int index = indexOf(request);
+    /** Returns the estimated bytes of the request's result. */
+    public int estimate(Request request, Call<?, ?> call) {
+        int index = indexOf(request, call);
         return index == SMALL ? SMALL_BYTES : estimates.get(index);
     }
 
     /** Remembers the estimate of a forwarded request until its result follows. */
-    public void forwarded(Request request) {
-        byte index = (byte) indexOf(request);
+    public void forwarded(Request request, Call<?, ?> call) {
+        byte index = (byte) indexOf(request, call);
         switch (request.getRequestCase()) {
             case COMMAND -> ofCommands[slot(request.getCommand().getSequence())] = index;
             case RECALL -> ofCommands[slot(request.getRecall().getSequence())] = index;
@@ -89,14 +88,11 @@ public final class ResultSizes {
         return (int) number & (REMEMBERED - 1);
     }
 
-    private static int indexOf(Request request) {
+    private static int indexOf(Request request, Call<?, ?> call) {
         return switch (request.getRequestCase()) {
-            case COMMAND ->
-                indexOf(request.getCommand().getOperationCase().getNumber(), Kinds.ALL.describe(request.getCommand()));
+            case COMMAND -> indexOf(request.getCommand().getOperationCase().getNumber(), call);
             case QUERY ->
-                indexOf(
-                        FIRST_QUERY + request.getQuery().getQuestionCase().getNumber(),
-                        Kinds.ALL.describe(request.getQuery()));
+                indexOf(FIRST_QUERY + request.getQuery().getQuestionCase().getNumber(), call);
             case RECALL -> RECALL;
             case ACKNOWLEDGE, REQUEST_NOT_SET -> SMALL;
         };

@@ -51,7 +51,7 @@ final class BatchRoom {
     /** Returns what a request costs its lane in the {@link FairQueue}. */
     static int cost(WorkEstimates estimates, GatewayRequest request) {
         if (request instanceof GatewayRequest.Append append) {
-            int units = estimates.of(append.item());
+            int units = estimates.of(append.item(), append.workKey());
             // The node ends the sessions of many clients, so it must not be limited to the share of one.
             return append.item().hasExpire() ? Math.min(units, FairQueue.QUANTUM) : units;
         }
@@ -84,7 +84,7 @@ final class BatchRoom {
 
     private int workOf(GatewayRequest request) {
         if (request instanceof GatewayRequest.Append append) {
-            return estimates.of(append.item());
+            return estimates.of(append.item(), append.workKey());
         }
         return request instanceof GatewayRequest.SessionOpening opening ? estimates.of(opening.item()) : 0;
     }

@@ -52,8 +52,8 @@ public interface GatewayRequest {
         return null;
     }
 
-    /** Appends an item to the log. */
-    record Append(LogItem item, int bytes, @Nullable WindowShare share) implements GatewayRequest {
+    /** Appends an item to the log. It has the key of its estimate of work, because several steps read that. */
+    record Append(LogItem item, int bytes, @Nullable WindowShare share, long workKey) implements GatewayRequest {
         /** Minimum size of an item whose parts are counted. Counting would slow down smaller items too much. */
         private static final int COUNTED_BYTES = 512;
 
@@ -61,7 +61,7 @@ public interface GatewayRequest {
         private static final int PART_BYTES = 12;
 
         public Append(LogItem item, int bytes) {
-            this(item, bytes, null);
+            this(item, bytes, null, WorkEstimates.key(item));
         }
 
         public static Append of(LogItem item) {
@@ -72,7 +72,7 @@ public interface GatewayRequest {
             int bytes = item.getSerializedSize();
             int parts =
                     bytes < COUNTED_BYTES ? 0 : ValueParts.in(item.getCommand().getCommand());
-            return new Append(item, bytes + PART_BYTES * parts, share);
+            return new Append(item, bytes + PART_BYTES * parts, share, WorkEstimates.key(item));
         }
 
         @Override

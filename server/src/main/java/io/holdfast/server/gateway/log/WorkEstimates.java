@@ -34,7 +34,10 @@ public final class WorkEstimates {
 
     /** Returns the estimated units of an item, at least 1. */
     public int of(LogItem item) {
-        long key = key(item);
+        return of(item, key(item));
+    }
+
+    int of(LogItem item, long key) {
         long stored = means.get(index(key));
         float first = item.hasCommand() ? FIRST_COMMAND_UNITS : FIRST_OTHER_UNITS;
         return 1 + visibleUnits(item) + (int) (belongsTo(stored, key) ? mean(stored) : first);
@@ -71,7 +74,7 @@ public final class WorkEstimates {
     }
 
     /** Returns a hash whose high half is not 0. Items other than commands have one key for all sessions. */
-    private static long key(LogItem item) {
+    static long key(LogItem item) {
         Command command = item.getCommand().getCommand();
         int kind = command.getOperationCase().getNumber() << 8;
         int operation = Kinds.ALL.describe(command).operation();

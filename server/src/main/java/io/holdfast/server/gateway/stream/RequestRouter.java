@@ -17,7 +17,7 @@ import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.OutcomeLookup;
 import io.holdfast.server.gateway.log.WindowShare;
-import io.holdfast.statemachine.Kinds;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
@@ -65,14 +65,14 @@ final class RequestRouter implements RequestWindow.Target {
     }
 
     @Override
-    public void forward(Request request, int bytes, WindowShare share) {
+    public void forward(Request request, Call<?, ?> call, int bytes, WindowShare share) {
         SessionId session = session();
         RequestRate rate = stream.rate();
-        Refusal tooMany = rate == null ? null : rate.count(isExempt(request), System.nanoTime());
+        Refusal tooMany = rate == null ? null : rate.count(isExempt(request, call), System.nanoTime());
         switch (request.getRequestCase()) {
             case COMMAND -> {
                 stream.times.begin(request.getCommand());
-                command(session, admit(request.getCommand(), tooMany), share);
+                command(session, admit(request.getCommand(), call, tooMany), share);
             }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
@@ -109,17 +109,17 @@ final class RequestRouter implements RequestWindow.Target {
     }
 
     /** Returns whether a request frees something, or only repeats a result, so that no rate may refuse it. */
-    private static boolean isExempt(Request request) {
+    private static boolean isExempt(Request request, Call<?, ?> call) {
         return request.hasCommand()
-                ? Kinds.ALL.describe(request.getCommand()).mayGiveBack()
+                ? call.mayGiveBack()
                 : !request.hasQuery() || request.getQuery().hasCloseCursor();
     }
 
     /** Returns the command for the log: the command itself, or its refusal. */
-    private Command admit(Command command, @Nullable Refusal tooMany) {
+    private Command admit(Command command, Call<?, ?> call, @Nullable Refusal tooMany) {
         Refusal refusal = tooMany != null
                 ? tooMany
-                : permissions.refusal(stream.identity.caller().user(), command, Kinds.ALL.describe(command));
+                : permissions.refusal(stream.identity.caller().user(), command, call);
         return refusal == null ? admission.admit(command) : admission.refuse(command, refusal);
     }
 

@@ -8,6 +8,8 @@ import io.holdfast.protocol.v1.Request;
 import io.holdfast.server.gateway.admission.ResultSizes;
 import io.holdfast.server.gateway.log.FairQueue;
 import io.holdfast.server.gateway.log.WindowShare;
+import io.holdfast.statemachine.Kinds;
+import io.holdfast.statemachine.access.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -46,9 +48,10 @@ final class RequestWindow implements WindowShare.Window {
         /**
          * Takes the next request.
          *
+         * @param call describes its command or query
          * @param share must be released when the request was applied
          */
-        void forward(Request request, int bytes, WindowShare share);
+        void forward(Request request, Call<?, ?> call, int bytes, WindowShare share);
 
         /** Closes the session, after the requests that were forwarded. */
         void closeSession(WindowShare share);
@@ -150,7 +153,8 @@ final class RequestWindow implements WindowShare.Window {
                 dropAll();
                 return;
             }
-            int estimate = sizes.estimate(next.request());
+            Call<?, ?> call = describe(next.request());
+            int estimate = sizes.estimate(next.request(), call);
             int largeResult = estimate > LARGE_RESULT_BYTES ? estimate : 0;
             long cost = (long) next.bytes() + estimate;
             if (!mayStart(cost, largeResult)) {
@@ -160,10 +164,15 @@ final class RequestWindow implements WindowShare.Window {
             if (next.closesSession()) {
                 target.closeSession(take(cost, largeResult));
             } else {
-                sizes.forwarded(next.request());
-                target.forward(next.request(), next.bytes(), take(cost, largeResult));
+                sizes.forwarded(next.request(), call);
+                target.forward(next.request(), call, next.bytes(), take(cost, largeResult));
             }
         }
+    }
+
+    /** Describes a request for all later steps. Other requests than queries and commands count as an empty command. */
+    static Call<?, ?> describe(Request request) {
+        return request.hasQuery() ? Kinds.ALL.describe(request.getQuery()) : Kinds.ALL.describe(request.getCommand());
     }
 
     private void remove(Waiting first) {
@@ -187,7 +196,8 @@ final class RequestWindow implements WindowShare.Window {
             Request request = Request.newBuilder()
                     .setAcknowledge(Acknowledge.newBuilder().addAllSequences(part))
                     .build();
-            target.forward(request, request.getSerializedSize(), take(request.getSerializedSize(), 0));
+            target.forward(
+                    request, describe(request), request.getSerializedSize(), take(request.getSerializedSize(), 0));
         }
     }
 

@@ -22,15 +22,15 @@ public sealed interface StreamRequest extends GatewayRequest {
             Query query,
             SessionStream stream,
             int bytes,
-            @Nullable WindowShare share) implements StreamRequest {
-        @Override
-        public boolean needsEntry() {
-            return false;
+            @Nullable WindowShare share,
+            boolean isSlow) implements StreamRequest {
+        public QueryRequest(Query query, SessionStream stream, int bytes, @Nullable WindowShare share) {
+            this(query, stream, bytes, share, SlowQueries.contains(query));
         }
 
         @Override
-        public boolean isSlow() {
-            return SlowQueries.contains(query);
+        public boolean needsEntry() {
+            return false;
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.fixture.Requests;
 import io.holdfast.server.gateway.admission.ResultSizes;
 import io.holdfast.server.gateway.stream.StreamRequest;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
@@ -110,7 +111,8 @@ class BatchRoomTest {
 
     @Test
     void singleCallsAndExpiries_fitIntoOneTurn_andScarceRequestsDoNot() {
-        long firstEstimate = new ResultSizes().estimate(Requests.request(Requests.value(1, 1)));
+        Query get = Requests.value(1, 1);
+        long firstEstimate = new ResultSizes().estimate(Requests.request(get), Kinds.ALL.describe(get));
         LogItem expiry = LogItem.newBuilder()
                 .setExpire(ExpireSessions.newBuilder().addAllSessions(Collections.nCopies(500, 1L)))
                 .build();

@@ -22,6 +22,7 @@ import io.holdfast.protocol.v1.ValueSet;
 import io.holdfast.server.gateway.admission.ResultSizes;
 import io.holdfast.server.gateway.log.FairQueue;
 import io.holdfast.server.gateway.log.WindowShare;
+import io.holdfast.statemachine.access.Call;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,7 +53,7 @@ class RequestWindowTest {
 
     private class Recorder implements RequestWindow.Target {
         @Override
-        public void forward(Request request, int bytes, WindowShare share) {
+        public void forward(Request request, Call<?, ?> call, int bytes, WindowShare share) {
             if (fault != null) {
                 throw fault;
             }
@@ -106,7 +107,7 @@ class RequestWindowTest {
     /** Makes the estimates follow results of that size for such requests. */
     private void learn(Request like, int bytes) {
         for (int i = 0; i < 100; i++) {
-            sizes.forwarded(like);
+            sizes.forwarded(like, RequestWindow.describe(like));
             sizes.learn(resultOf(like), bytes);
         }
     }
@@ -146,10 +147,10 @@ class RequestWindowTest {
                 .getListBuilder()
                 .addAllElements(Collections.nCopies(60_000, Value.getDefaultInstance()));
 
-        sizes.forwarded(query(1));
+        sizes.forwarded(query(1), RequestWindow.describe(query(1)));
         sizes.learn(nested.build(), nested.build().getSerializedSize());
 
-        assertThat(sizes.estimate(query(2))).isGreaterThan(2 * MIB);
+        assertThat(sizes.estimate(query(2), RequestWindow.describe(query(2)))).isGreaterThan(2 * MIB);
     }
 
     @Test
@@ -324,7 +325,7 @@ class RequestWindowTest {
     void removes_areNotEstimatedByPuts_orTheyWouldAllGoAtOnce() {
         for (int i = 1; i <= 1_000; i++) {
             Request put = dict(DictCommand.newBuilder().setPut(DictPut.getDefaultInstance()), i);
-            sizes.forwarded(put);
+            sizes.forwarded(put, RequestWindow.describe(put));
             sizes.learn(resultOf(put), 20);
         }
         for (int i = 1_001; i <= 1_500; i++) {
@@ -369,7 +370,7 @@ class RequestWindowTest {
         RequestWindow shared = new RequestWindow(
                 new Recorder() {
                     @Override
-                    public void forward(Request request, int bytes, WindowShare share) {
+                    public void forward(Request request, Call<?, ?> call, int bytes, WindowShare share) {
                         count.incrementAndGet();
                         all.countDown();
                         new Thread(share::release).start();
