@@ -4,6 +4,7 @@ package io.holdfast.server.node;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.raft.FatalErrorHandler;
+import io.holdfast.server.threads.NodeThreads;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -114,7 +115,7 @@ public final class LocalNodes implements AutoCloseable {
     @Override
     public void close() {
         List<Thread> stopping = slots.keySet().stream()
-                .map(name -> new Thread(() -> stop(name), "stopping-" + name))
+                .map(name -> NodeThreads.create("stopping-" + name, () -> stop(name)))
                 .toList();
         stopping.forEach(Thread::start);
         stopping.forEach(Uninterruptibles::joinUninterruptibly);
