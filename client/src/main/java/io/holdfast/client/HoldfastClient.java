@@ -5,14 +5,13 @@ import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.inspect.ObjectEntry;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.internal.codec.DynamicCodec;
+import io.holdfast.client.internal.codec.ReferenceCache;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.StaleReads;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
-import io.holdfast.client.internal.registry.ObjectKinds;
-import io.holdfast.client.internal.registry.ReferenceCache;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.session.SessionStateNotifier;
@@ -22,6 +21,7 @@ import io.holdfast.client.internal.transport.NettyChannels;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeleteObject;
+import io.holdfast.protocol.v1.Inspection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -96,8 +96,13 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         this.keeper = new SessionKeeper(options, channels, notifier);
         this.staleReads = new StaleReads(channels, keeper);
         this.executor = new CommandExecutor(keeper, callbacks, staleReads);
-        this.codec = standard.boundTo(
-                new ReferenceCache(executor.client()::idOf, id -> ObjectKinds.open(id, executor, dynamicCodec())));
+        this.codec = standard.boundTo(new ReferenceCache(executor.client()::idOf, this::resolve));
+    }
+
+    /** Returns an instance for the object with this id. Asks the cluster for its kind. */
+    private SharedObject resolve(long id) {
+        Inspection inspection = executor.query(Inspections.byId(id));
+        return kindOf(inspection).open(inspection, executor, dynamicCodec());
     }
 
     static HoldfastClient start(
@@ -199,7 +204,8 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
      * @throws io.holdfast.client.errors.NoSuchObjectException if the name does not exist
      */
     public ObjectInfo inspect(String name) {
-        return ObjectKinds.info(executor.query(Inspections.byName(ObjectOpener.checked(name))));
+        Inspection inspection = executor.query(Inspections.byName(ObjectOpener.checked(name)));
+        return kindOf(inspection).info(Inspections.identity(inspection), inspection);
     }
 
     /**

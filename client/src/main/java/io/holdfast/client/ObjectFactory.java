@@ -7,20 +7,33 @@ import io.holdfast.client.codec.Codec;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.event.SharedEvent;
+import io.holdfast.client.internal.array.ArrayKind;
 import io.holdfast.client.internal.array.RemoteArray;
+import io.holdfast.client.internal.barrier.BarrierKind;
 import io.holdfast.client.internal.barrier.RemoteBarrier;
 import io.holdfast.client.internal.codec.DynamicCodec;
+import io.holdfast.client.internal.dict.DictKind;
 import io.holdfast.client.internal.dict.RemoteDict;
+import io.holdfast.client.internal.event.EventKind;
 import io.holdfast.client.internal.event.RemoteEvent;
+import io.holdfast.client.internal.latch.LatchKind;
 import io.holdfast.client.internal.latch.RemoteLatch;
+import io.holdfast.client.internal.list.ListKind;
 import io.holdfast.client.internal.list.RemoteList;
+import io.holdfast.client.internal.lock.ConditionKind;
+import io.holdfast.client.internal.lock.LockKind;
 import io.holdfast.client.internal.lock.RemoteLock;
 import io.holdfast.client.internal.lock.RemoteRLock;
+import io.holdfast.client.internal.namespace.NamespaceKind;
 import io.holdfast.client.internal.namespace.RemoteNamespace;
+import io.holdfast.client.internal.object.KindDescriptor;
 import io.holdfast.client.internal.object.ObjectOpener;
+import io.holdfast.client.internal.queue.QueueKind;
 import io.holdfast.client.internal.queue.RemoteQueue;
 import io.holdfast.client.internal.semaphore.RemoteSemaphore;
+import io.holdfast.client.internal.semaphore.SemaphoreKind;
 import io.holdfast.client.internal.value.RemoteValue;
+import io.holdfast.client.internal.value.ValueKind;
 import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockOptions;
@@ -36,6 +49,7 @@ import io.holdfast.client.semaphore.SemaphoreOptions;
 import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.protocol.v1.Inspection;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +62,8 @@ import org.jspecify.annotations.Nullable;
  * HoldfastClient#drop} for its lifetime.
  */
 public abstract sealed class ObjectFactory permits HoldfastClient {
-    // This file is long because it lists every way to obtain an object. Each method only delegates.
+    // This file is long because it is the only list of the kinds, with every way to obtain an object. Each method
+    // only delegates.
     ObjectFactory() {}
 
     abstract ObjectOpener named(String name);
@@ -56,6 +71,27 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     abstract ObjectOpener anonymous();
 
     abstract DynamicCodec dynamicCodec();
+
+    /** Returns the kind of an inspected object. The compiler requires a case for each kind of the protocol. */
+    static KindDescriptor<?> kindOf(Inspection inspection) {
+        return switch (inspection.getStateCase()) {
+            case LOCK -> LockKind.KIND;
+            case CONDITION -> ConditionKind.KIND;
+            case SEMAPHORE -> SemaphoreKind.KIND;
+            case BARRIER -> BarrierKind.KIND;
+            case EVENT -> EventKind.KIND;
+            case LATCH -> LatchKind.KIND;
+            case VALUE -> ValueKind.KIND;
+            case DICT -> DictKind.KIND;
+            case QUEUE -> QueueKind.KIND;
+            case LIST -> ListKind.KIND;
+            case NAMESPACE -> NamespaceKind.KIND;
+            case ARRAY -> ArrayKind.KIND;
+            case STATE_NOT_SET ->
+                throw new UnsupportedOperationException("Object " + inspection.getObject()
+                        + " has a kind that this client does not support. Use a client of the cluster's version.");
+        };
+    }
 
     /** Returns the codec for values of all supported types, including references to shared objects. */
     public StandardCodec codec() {

@@ -43,7 +43,7 @@ class ArchitectureTest {
                     .resideInAPackage(kind)
                     .should()
                     .onlyHaveDependentClassesThat()
-                    .resideInAnyPackage(kind, ROOT + ".internal.registry", ROOT)
+                    .resideInAnyPackage(kind, ROOT)
                     .check(CLASSES);
         }
     }

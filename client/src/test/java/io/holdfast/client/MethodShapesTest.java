@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.array.ArrayView;
 import io.holdfast.client.barrier.SharedBarrier;
+import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.queue.Delivery;
+import io.holdfast.protocol.v1.Kind;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -15,12 +17,14 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the rules for methods that wait, and for asynchronous variants, which the package documentation states. */
@@ -35,6 +39,25 @@ class MethodShapesTest {
                 .filter(SharedObject.class::isAssignableFrom)
                 .distinct();
         return Stream.concat(objects, Stream.of(LockHandle.class, Delivery.class, ArrayView.class));
+    }
+
+    /** Tests of other modules take the kinds from the constants and from the methods. */
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KIND_UNSPECIFIED", "UNRECOGNIZED"})
+    void kindOfTheProtocol_hasAConstant_andMethodsThatOpenAndCreateIt(Kind kind) {
+        String name = kind.name().substring("KIND_".length());
+        String method = name.replace("_", "");
+
+        assertThat(ObjectKind.values())
+                .extracting(Enum::name)
+                .as("constants of ObjectKind")
+                .contains(name);
+        assertThat(ObjectFactory.class.getMethods())
+                .extracting(each -> each.getName().toUpperCase(Locale.ROOT))
+                .as("methods of ObjectFactory, in upper case")
+                .contains(method, "NEW" + method);
     }
 
     @ParameterizedTest

@@ -6,20 +6,25 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.ObjectFactory;
+import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.node.Node;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
@@ -60,6 +65,7 @@ public final class ArchiveTraining {
         }
         try (HoldfastClient client = HoldfastClient.connect(
                 ConfigReader.read(config, "n1").self().client().toString())) {
+            createObjects(client);
             useObjects(client);
             int leader = IntStream.range(0, nodes.size())
                     .filter(i -> nodes.get(i).isServing())
@@ -81,13 +87,24 @@ public final class ArchiveTraining {
         }
     }
 
+    /** Creates and inspects an object of each kind that needs no other parameters than numbers. */
+    private static void createObjects(HoldfastClient client) throws ReflectiveOperationException {
+        for (Method method : ObjectFactory.class.getMethods()) {
+            if (method.getName().startsWith("new")
+                    && Stream.of(method.getParameterTypes()).allMatch(type -> type == int.class)) {
+                Object[] ones =
+                        Collections.nCopies(method.getParameterCount(), 1).toArray();
+                ((SharedObject) method.invoke(client, ones)).inspect();
+            }
+        }
+    }
+
     private static void useObjects(HoldfastClient client) throws Exception {
         client.newLock().acquire().close();
         client.newRLock().acquire().close();
         client.newSemaphore(1).acquire();
         client.newBarrier(1).await();
         boolean unused = client.newEvent().await(Duration.ofMillis(1));
-        client.newLatch(1).countDown();
         client.dict("dict").put("key", client.newNamespace());
         client.newList().add(client.dict("dict").get("key"));
         client.queue("queue").put("item");

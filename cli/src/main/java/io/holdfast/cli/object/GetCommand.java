@@ -4,12 +4,17 @@ package io.holdfast.cli.object;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
+import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.inspect.WaiterList;
 import io.holdfast.client.latch.LatchInfo;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
 import io.holdfast.server.remote.CommandFailedException;
+import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,8 +47,25 @@ public final class GetCommand extends ObjectSubcommand {
             case NAMESPACE -> client.namespace(name).asMap();
             case LIST -> client.list(name).copy();
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
-            default -> throw wrongKind(found, "shared data; use 'inspect'");
+            case LOCK, RLOCK, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
+                throw wrongKind(found, "shared data; use 'inspect'");
+            default -> fields(found);
         };
+    }
+
+    /** Returns the components of the record, except the identity and the waiters, which {@code inspect} shows. */
+    static Map<String, Object> fields(ObjectInfo info) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (RecordComponent field : info.getClass().getRecordComponents()) {
+            try {
+                if (field.getType() != ObjectIdentity.class && field.getType() != WaiterList.class) {
+                    fields.put(field.getName(), field.getAccessor().invoke(info));
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot read " + field, e);
+            }
+        }
+        return fields;
     }
 
     private @Nullable Object element(HoldfastClient client, ObjectInfo found, String at) {

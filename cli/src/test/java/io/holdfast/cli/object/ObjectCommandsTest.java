@@ -88,6 +88,8 @@ class ObjectCommandsTest {
         client.list("k/list").add(client.list("k/list"));
         client.namespace("k/names");
         client.latch("k/latch", 2).countDown();
+        client.barrier("k/barrier", 1);
+        client.lock("k/lock").condition("k/condition");
         play("""
                 set k/byte 300             | 1 holdfast:
                 get k/byte                 | 0 1
@@ -98,6 +100,11 @@ class ObjectCommandsTest {
                 set k/names colour red     | 0
                 get k/names                | 0 {"colour":"red"}
                 queue size k/list          | 1 holdfast: 'k/list' has the kind list, but this command needs a queue
+                get k/latch                | 0 1
+                get k/barrier              | 1 holdfast: 'k/barrier' has the kind barrier, but this command needs shared
+                watch k/barrier            | 1 holdfast: 'k/barrier' has the kind barrier, but this command needs an event
+                watch k/condition          | 1 holdfast: 'k/condition' has the kind condition, but this command needs an
+                watch k/list               | 1 holdfast: 'k/list' has the kind list, but this command needs an event
                 watch k/latch --timeout 0s | 75
                 watch k/event --timeout 0s | 75
                 set k/event true           | 0
@@ -106,6 +113,14 @@ class ObjectCommandsTest {
         assertThat(List.of(run("set k/byte 300"), run("get k/list 5"), run("get k/names size")))
                 .allSatisfy(
                         result -> assertThat(result).startsWith("1 holdfast:").hasLineCount(1));
+    }
+
+    @Test
+    void kindWithoutACaseInGet_showsItsFields() {
+        client.latch("fields", 2).countDown();
+
+        assertThat(Json.write(GetCommand.fields(client.inspect("fields"))))
+                .isEqualTo("{\"initialCount\":2,\"count\":1}");
     }
 
     @Test

@@ -75,15 +75,20 @@ const SUMMARIES = {
   queue: state => `${count(state.size)} items, ${count(state.delivered)} delivered`,
   barrier: state => state.broken ? 'broken' : `round ${state.round}`,
   event: state => state.set ? 'set' : 'not set',
-  latch: state => `count ${count(state.count)}`,
   array: state => `${count(state.length)} cells`,
   value: state => String(Object.values(state.value)[0]),
   condition: state => `of the lock ${state.lock}`,
 };
 
+/** Summarizes a kind that is not in SUMMARIES: by its size if it has one, otherwise by its plain fields. */
+const fieldsOf = state => Object.entries('size' in state ? {size: state.size} : state)
+  .filter(([, value]) => typeof value !== 'object')
+  .map(([field, value]) => `${field.replaceAll('_', ' ')} ${/^\d+$/.test(value) ? count(value) : value}`)
+  .join(', ');
+
 function summaryOf(object) {
   const state = stateOf(object);
-  const summary = SUMMARIES[kindOf(object)] ?? (each => `size ${count(each.size)}`);
+  const summary = SUMMARIES[kindOf(object)] ?? fieldsOf;
   return state ? summary(state) : 'no right to read';
 }
 

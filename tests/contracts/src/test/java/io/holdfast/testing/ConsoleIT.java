@@ -121,8 +121,8 @@ class ConsoleIT {
         browser.choose("Objects");
         browser.awaitText("<img src=x> dict size 0");
         browser.fill("prefix", "jobs/");
-        browser.awaitText(
-                "Longest wait jobs/.*jobs/mail queue 3 items.*jobs/report lock held billing \\(\\d+\\) [\\d.]+ s 1 ");
+        browser.awaitText("Longest wait jobs/.*jobs/left latch count 12 .*jobs/mail queue 3 items"
+                + ".*jobs/report lock held billing \\(\\d+\\) [\\d.]+ s 1 ");
         assertThat(browser.text()).doesNotContain("undefined", "NaN");
         browser.screenshot("objects");
         browser.choose("jobs/report");

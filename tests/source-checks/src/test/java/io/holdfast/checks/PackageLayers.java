@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,13 @@ final class PackageLayers {
 
     private static final Pattern COMMENT_OR_STRING =
             Pattern.compile("/\\*.*?\\*/|//[^\n]*|\"(?:[^\"\\\\]|\\\\.)*+\"", Pattern.DOTALL);
+
+    /** Names of the kinds of the protocol, as the last part of a package. */
+    private static final String KINDS = Pattern.compile("KIND_(\\w+) =")
+            .matcher(SourceTree.read(".proto").get("protocol/src/main/proto/holdfast/v1/object.proto"))
+            .results()
+            .map(kind -> kind.group(1).replace("_", "").toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining("|", "\\.(", ")$"));
 
     private final Map<String, Set<String>> imports = new TreeMap<>();
 
@@ -67,6 +75,17 @@ final class PackageLayers {
             IMPORT.matcher(source).results().map(found -> found.group(1)).forEach(used::add);
             used.remove(named.group(1));
         }
+    }
+
+    /** Returns these layers with one package {@code <kind>} in place of the packages of all kinds. */
+    PackageLayers withKindsAsOne() {
+        PackageLayers merged = new PackageLayers();
+        imports.forEach((name, used) -> {
+            Set<String> all =
+                    merged.imports.computeIfAbsent(name.replaceFirst(KINDS, ".<kind>"), any -> new TreeSet<>());
+            used.forEach(other -> all.add(other.replaceFirst(KINDS, ".<kind>")));
+        });
+        return merged;
     }
 
     /** Returns each group of packages that import each other. */

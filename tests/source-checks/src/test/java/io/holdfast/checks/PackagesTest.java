@@ -81,7 +81,7 @@ class PackagesTest {
 
     private static String picture(String module) {
         return module + "\n"
-                + PackageLayers.of(module).lines().stream()
+                + PackageLayers.of(module).withKindsAsOne().lines().stream()
                         .map(line -> "    " + line)
                         .collect(Collectors.joining("\n"));
     }

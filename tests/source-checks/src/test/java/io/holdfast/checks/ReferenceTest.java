@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The tables of client options, exceptions, metrics and limits agree with the sources. */
+/** The tables of client options, exceptions, metrics, limits and cluster versions agree with the sources. */
 class ReferenceTest {
     private static final Map<String, String> JAVA = SourceTree.read(".java");
     private static final Map<String, String> PAGES = SourceTree.read(".md");
@@ -110,6 +110,15 @@ class ReferenceTest {
         assertThat(find(pool, sources(SERVER)))
                 .isNotEmpty()
                 .isSubsetOf(rows(section("docs/sizing.md", "Limits")).keySet());
+    }
+
+    @Test
+    void clusterVersions_haveARowEach() {
+        String constants = sources("protocol/src/main/java/io/holdfast/protocol/ClusterVersions.");
+
+        assertThat(find("(?m)^\\| (\\d+) \\|", section("docs/operations/upgrade.md", "The cluster version")))
+                .as("versions in the table of docs/operations/upgrade.md")
+                .hasSameElementsAs(find("int \\w+ = (\\d+);", constants));
     }
 
     /** Returns the joined Java sources whose paths begin with the prefix. */

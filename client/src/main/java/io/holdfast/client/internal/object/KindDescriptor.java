@@ -24,4 +24,10 @@ public interface KindDescriptor<I extends ObjectInfo> {
      * @param codec the codec of containers, whose references do not contain the types of the contents
      */
     SharedObject open(ObjectRef object, I info, CommandExecutor executor, DynamicCodec codec);
+
+    /** Creates the instance for an inspected object of this kind. */
+    default SharedObject open(Inspection inspection, CommandExecutor executor, DynamicCodec codec) {
+        ObjectRef object = new ObjectRef(inspection.getObject(), inspection.getName());
+        return open(object, info(Inspections.identity(inspection), inspection), executor, codec);
+    }
 }

@@ -35,7 +35,16 @@ class DocsTest {
     void readme_linksToThePage(String kind) {
         assertThat(ROOT.resolve("README.md"))
                 .content(StandardCharsets.UTF_8)
+                .withFailMessage("README.md has no link to docs/objects/%s.md", kind)
                 .contains("(docs/objects/" + kind + ".md)");
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void changelog_namesTheKind(String kind) throws IOException {
+        assertThat(Files.readString(ROOT.resolve("CHANGELOG.md")))
+                .withFailMessage("CHANGELOG.md does not name the kind %s", kind)
+                .containsPattern("(?i)\\b" + kind.replace("_", ".?") + "\\b");
     }
 
     @Test

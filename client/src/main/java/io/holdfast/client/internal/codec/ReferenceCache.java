@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.client.internal.registry;
+package io.holdfast.client.internal.codec;
 
-import io.holdfast.client.internal.codec.ReferenceResolver;
 import io.holdfast.client.object.SharedObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
