@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.bounds;
 
+import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.WaitKind;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
@@ -49,7 +50,8 @@ final class CaseProgram {
     private static void run(HoldfastClient client, String[] args) throws InterruptedException {
         switch (args[2]) {
             case "puts" -> puts(client, args[3], Integer.parseInt(args[4]), Integer.parseInt(args[5]));
-            case "waits" -> waits(client, WaitKind.valueOf(args[3]), args[4], Integer.parseInt(args[5]));
+            case "waits" ->
+                waits(client, Catalogue.waits().get(Integer.parseInt(args[3])), args[4], Integer.parseInt(args[5]));
             case "receives" -> receives(client, args[3], Integer.parseInt(args[4]));
             case "link" -> link(client, args[3], Integer.parseInt(args[4]), Integer.parseInt(args[5]));
             default -> throw new IllegalArgumentException("no such task: " + args[2]);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClientProcess;
+import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.WaitKind;
 import io.holdfast.client.HoldfastClient;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Thousands of commands that wait for one object are ended in pieces, whatever ends them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -37,12 +38,13 @@ class ManyWaitsIT {
 
     /** The end of a session with many waits is applied in pieces, and does not affect others. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("io.holdfast.chaos.heap.load.Catalogue#waits")
     void waits_whenTheirSessionIsKilled_areAllGone_andOthersGoOn(WaitKind kind) throws Exception {
         String name = "killed/" + kind;
-        int count = kind == WaitKind.CONDITION ? Sizes.of(300, MOST_OF_ONE) : MOST_OF_ONE;
+        int count = kind.isCondition() ? Sizes.of(300, MOST_OF_ONE) : MOST_OF_ONE;
         kind.prepare(client, name);
-        ClientProcess waiter = cluster.client("waits", kind.name(), name, Integer.toString(count));
+        ClientProcess waiter = cluster.client(
+                "waits", Integer.toString(Catalogue.waits().indexOf(kind)), name, Integer.toString(count));
         waiter.await("waiting", PATIENCE);
         waiter.kill9();
 
@@ -59,11 +61,11 @@ class ManyWaitsIT {
      * shutdown.
      */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("io.holdfast.chaos.heap.load.Catalogue#waits")
     void waits_whenOneCommandEndsThemAll_areAllAnswered(WaitKind kind) throws Exception {
         String name = "ended/" + kind;
         int clients = Sizes.of(2, 7);
-        int each = kind == WaitKind.CONDITION ? Sizes.of(100, 1_000) : Sizes.of(2_500, MOST_OF_ONE);
+        int each = kind.isCondition() ? Sizes.of(100, 1_000) : Sizes.of(2_500, MOST_OF_ONE);
         kind.prepare(client, name);
         List<HoldfastClient> waiting = new ArrayList<>();
         List<CompletableFuture<?>> waits = new ArrayList<>();

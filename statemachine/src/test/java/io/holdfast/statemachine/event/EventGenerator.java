@@ -8,6 +8,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.RareOperations;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
@@ -64,5 +65,11 @@ public final class EventGenerator implements KindGenerator {
             case 6 -> EventDsl.await(event);
             default -> EventDsl.await(event, random.between(1, 40));
         };
+    }
+
+    @Override
+    public void appendRare(RareOperations rare) {
+        long event = rare.open("rare/event", "event {}");
+        rare.done("event { object: " + event + " wait { timeout_nanos: 0 owner_tag: 1 } }");
     }
 }

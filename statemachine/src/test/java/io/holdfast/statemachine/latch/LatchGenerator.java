@@ -8,6 +8,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.RareOperations;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
@@ -68,5 +69,11 @@ public final class LatchGenerator implements KindGenerator {
             case 7 -> LatchDsl.await(object);
             default -> LatchDsl.await(object, random.between(1, 40));
         };
+    }
+
+    @Override
+    public void appendRare(RareOperations rare) {
+        long latch = rare.open("rare/latch", "latch { count: 1 }");
+        rare.done("latch { object: " + latch + " wait { timeout_nanos: 0 owner_tag: 1 } }");
     }
 }

@@ -10,6 +10,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.RareOperations;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
@@ -97,5 +98,11 @@ public final class SemaphoreGenerator implements KindGenerator {
     private static long held(SeededRandom random, long object, long session, WorldModel world) {
         long held = world.object(object) instanceof SemaphoreModel semaphore ? semaphore.heldBy(session) : 0;
         return Math.max(1, random.oneIn(3) ? held - 1 : held);
+    }
+
+    @Override
+    public void appendRare(RareOperations rare) {
+        long semaphore = rare.open("rare/semaphore", "semaphore { permits: 1 bounded: true }");
+        rare.done("semaphore { object: " + semaphore + " acquire { permits: 1 owner_tag: 1 } }");
     }
 }

@@ -60,4 +60,7 @@ public interface KindGenerator {
     default List<Command.Builder> stir(SeededRandom random, long object, WorldModel world) {
         return List.of();
     }
+
+    /** Appends commands to a recording with the fields that random commands never set. */
+    default void appendRare(RareOperations rare) {}
 }

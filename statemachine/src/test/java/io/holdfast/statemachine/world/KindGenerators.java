@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.statemachine.KindClasses;
 import io.holdfast.statemachine.store.Table;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,10 @@ final class KindGenerators {
         return ALL.keySet().stream()
                 .flatMap(kind -> Collections.nCopies(weight.applyAsInt(of(kind)), kind).stream())
                 .toList();
+    }
+
+    static Collection<KindGenerator> all() {
+        return ALL.values();
     }
 
     static KindGenerator of(Kind kind) {

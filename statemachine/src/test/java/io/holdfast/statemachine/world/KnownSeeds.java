@@ -2,22 +2,21 @@
 package io.holdfast.statemachine.world;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Seeds that detected {@link SeededBug}s in an earlier run, so that most bugs need one world. A line is the seed, a
- * space and the name of the bug.
+ * Seeds that detected {@link SeededBug}s in an earlier run, so that most bugs need one world. Each package may have a
+ * resource {@code seeds-of-bugs.txt}. A line is the seed, a space and the name of the bug.
  *
  * <p>The list only saves time. If a change moves a seed, all other seeds are tried. Each run writes the seeds that it
- * found to {@code target/seeds-of-bugs.txt}, which can replace the resource.
+ * found to {@code target/seeds-of-bugs.txt}, whose lines can replace those of the resources.
  */
 final class KnownSeeds {
     private static final String NAME = "seeds-of-bugs.txt";
@@ -46,15 +45,16 @@ final class KnownSeeds {
     }
 
     private static Map<String, Long> read() {
-        try (InputStream file = KnownSeeds.class.getResourceAsStream(NAME)) {
-            return file == null
-                    ? Map.of()
-                    : new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .map(line -> line.split(" ", 2))
-                            .collect(Collectors.toMap(parts -> parts[1], parts -> Long.valueOf(parts[0])));
+        Map<String, Long> known = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/test/resources"))) {
+            for (Path file : files.filter(each -> each.endsWith(NAME)).sorted().toList()) {
+                Files.readAllLines(file).stream()
+                        .map(line -> line.split(" ", 2))
+                        .forEach(parts -> known.put(parts[1], Long.valueOf(parts[0])));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return known;
     }
 }

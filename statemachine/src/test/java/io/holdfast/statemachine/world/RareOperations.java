@@ -9,7 +9,7 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 
 /** The part of a recording with the operations, fields and tables that a {@link World} uses rarely or never. */
-final class RareOperations {
+public final class RareOperations {
     private final RecordingLog log;
     private final long session;
 
@@ -23,7 +23,7 @@ final class RareOperations {
         fingerprints();
         arrays();
         queue();
-        waits();
+        KindGenerators.all().forEach(kind -> kind.appendRare(this));
         lockAndCondition();
         barrier();
         refusals();
@@ -80,14 +80,6 @@ final class RareOperations {
         done(queue + " clear {} }");
         done(queue + " join { timeout_nanos: 0 owner_tag: 1 } }");
         done(queue + " shutdown { immediate: true } }");
-    }
-
-    private void waits() {
-        String wait = "{ timeout_nanos: 0 owner_tag: 1 } }";
-        done("event { object: " + open("rare/event", "event {}") + " wait " + wait);
-        done("latch { object: " + open("rare/latch", "latch { count: 1 }") + " wait " + wait);
-        String semaphore = "semaphore { object: " + open("rare/semaphore", "semaphore { permits: 1 bounded: true }");
-        done(semaphore + " acquire { permits: 1 owner_tag: 1 } }");
     }
 
     private void lockAndCondition() {
@@ -221,13 +213,15 @@ final class RareOperations {
         return "grants { right: RIGHT_" + right + " name: 'rare/' prefix: true } ";
     }
 
-    private long open(String name, String parameters) {
+    /** Opens an object with parameters in protobuf's text format, and returns its id. */
+    public long open(String name, String parameters) {
         return done("open { name: '" + name + "' parameters { " + parameters + " } }")
                 .getOpened()
                 .getObject();
     }
 
-    private Reply done(String command) {
+    /** Applies a command in protobuf's text format, which must not be refused. */
+    public Reply done(String command) {
         return done(session, command);
     }
 

@@ -14,13 +14,13 @@ import java.util.Set;
  * Bug that a test adds to the state machine. It replaces some text of one source file, and compiles the file. The class
  * with the bug is loaded by a class loader of its own, so the state machine needs no switches for tests.
  */
-record SeededBug(String name, Set<Invariant> convictedBy, Class<?> world, List<SourcePatch> patches) {
-    static SeededBug of(String name, Invariant convictedBy, String file, String... textAndInstead) {
+public record SeededBug(String name, Set<Invariant> convictedBy, Class<?> world, List<SourcePatch> patches) {
+    public static SeededBug of(String name, Invariant convictedBy, String file, String... textAndInstead) {
         return of(name, Set.of(convictedBy), file, textAndInstead);
     }
 
     /** Creates a bug that may violate any of several invariants first. */
-    static SeededBug of(String name, Set<Invariant> convictedBy, String file, String... textAndInstead) {
+    public static SeededBug of(String name, Set<Invariant> convictedBy, String file, String... textAndInstead) {
         List<SourcePatch> patches = new ArrayList<>();
         for (int i = 0; i < textAndInstead.length; i += 2) {
             patches.add(SourcePatch.inStateMachine(file, textAndInstead[i], textAndInstead[i + 1]));

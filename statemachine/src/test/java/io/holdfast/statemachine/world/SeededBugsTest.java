@@ -4,9 +4,14 @@ package io.holdfast.statemachine.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.patches.SourcePatch;
+import io.holdfast.protocol.v1.Kind;
+import io.holdfast.statemachine.Kinds;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
@@ -31,23 +37,28 @@ import org.slf4j.LoggerFactory;
  */
 class SeededBugsTest {
     private static final int SEEDS = 1_000;
+    private static final Path SOURCES = Path.of("src/test/java");
 
-    static Stream<SeededBug> bugs() {
-        return Stream.of(
-                        BugsOfCore.all(),
-                        BugsOfLocks.all(),
-                        BugsOfSynchronizers.all(),
-                        BugsOfQueues.all(),
-                        BugsOfReturnables.all(),
-                        BugsOfLists.all(),
-                        BugsOfArrays.all(),
-                        BugsOfDicts.all(),
-                        BugsOfNamespaces.all(),
-                        BugsOfGarbage.all(),
-                        BugsOfUsage.all(),
-                        BugsOfDeferredWork.all())
-                .flatMap(List::stream)
-                .filter(bug -> bug.name().contains(System.getProperty("bug", "")));
+    /** Returns the bugs of the method {@code all} of each class {@code BugsOf…}, in any package. */
+    private static List<SeededBug> all() throws IOException, ReflectiveOperationException {
+        List<SeededBug> bugs = new ArrayList<>();
+        try (Stream<Path> files = Files.find(
+                SOURCES,
+                Integer.MAX_VALUE,
+                (file, any) -> file.getFileName().toString().startsWith("BugsOf"))) {
+            for (Path file : files.sorted().toList()) {
+                String name =
+                        SOURCES.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
+                Method all = Class.forName(name).getDeclaredMethod("all");
+                all.setAccessible(true);
+                ((List<?>) all.invoke(null)).forEach(bug -> bugs.add((SeededBug) bug));
+            }
+        }
+        return bugs;
+    }
+
+    static Stream<SeededBug> bugs() throws IOException, ReflectiveOperationException {
+        return all().stream().filter(bug -> bug.name().contains(System.getProperty("bug", "")));
     }
 
     /**
@@ -63,6 +74,19 @@ class SeededBugsTest {
     @MethodSource("bugs")
     void bug_matchesItsSource(SeededBug bug) throws IOException {
         assertThat(SourcePatch.apply(bug.patches())).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KIND_UNSPECIFIED", "UNRECOGNIZED"})
+    void packageOfAKind_hasABug(Kind kind) throws IOException, ReflectiveOperationException {
+        String name = new Kinds().of(kind).getClass().getPackageName();
+        String folder = name.substring(name.lastIndexOf('.') + 1) + "/";
+
+        assertThat(all().stream().flatMap(bug -> bug.patches().stream()))
+                .withFailMessage("%s needs a class BugsOf… with a bug in a file of %s", kind, name)
+                .anyMatch(patch -> patch.file().startsWith(folder));
     }
 
     @Tag("nightly")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedMutex;
@@ -14,6 +15,28 @@ import java.util.concurrent.TimeUnit;
 final class ConditionOperations {
     private static final Duration LOCK_PATIENCE = Duration.ofSeconds(5);
 
+    @SuppressWarnings("WaitNotInLoop") // there are no spurious wake-ups
+    static final WaitKind WAIT = new WaitKind(
+            "CONDITION",
+            (holder, name) -> lockOf(holder, name).condition(name),
+            (client, name) -> {
+                SharedMutex lock = lockOf(client, name);
+                SharedCondition condition = lock.condition(name);
+                return number -> {
+                    lock.acquire(); // the wait releases it
+                    return condition.awaitAsync().thenRun(lock::unlock); // for the next one
+                };
+            },
+            (client, name) -> {
+                SharedMutex lock = lockOf(client, name);
+                return (long) lock.condition(name).getWaitQueueLength() + lock.getQueueLength();
+            },
+            (client, name) -> {
+                try (LockHandle held = lockOf(client, name).acquire()) {
+                    held.lock().condition(name).signalAll();
+                }
+            });
+
     private ConditionOperations() {}
 
     /** An operation on a condition whose lock is held. */
@@ -23,7 +46,7 @@ final class ConditionOperations {
     }
 
     static KindOperations all() {
-        KindOperations kind = new KindOperations("condition")
+        KindOperations kind = new KindOperations("condition", WAIT)
                 .with("await", locked((context, condition) -> {
                     if (context.coin()) {
                         condition.await(context.patience());
@@ -106,5 +129,9 @@ final class ConditionOperations {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static SharedMutex lockOf(HoldfastClient client, String condition) {
+        return client.lock(condition + "/lock");
     }
 }

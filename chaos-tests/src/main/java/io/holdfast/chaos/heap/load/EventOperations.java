@@ -6,10 +6,20 @@ import java.util.concurrent.TimeUnit;
 
 /** Events. */
 final class EventOperations {
+    static final WaitKind WAIT = new WaitKind(
+            "EVENT",
+            (holder, name) -> holder.event(name),
+            (client, name) -> {
+                SharedEvent event = client.event(name);
+                return number -> event.awaitAsync();
+            },
+            (client, name) -> client.event(name).inspect().waiters().total(),
+            (client, name) -> client.event(name).set());
+
     private EventOperations() {}
 
     static KindOperations all() {
-        return new KindOperations("event")
+        return new KindOperations("event", WAIT)
                 .with("set", context -> context.finish(any(context).setAsync()))
                 .with("clear", context -> context.finish(any(context).clearAsync()))
                 .with("isSet", context -> any(context).isSet())

@@ -37,7 +37,7 @@ final class HoardingWork implements Runnable {
     public void run() {
         hoard("hoard.own", this::own);
         hoard("waits.LARGE_PUT", this::parkLargePuts);
-        for (WaitKind kind : WaitKind.values()) {
+        for (WaitKind kind : Catalogue.waits()) {
             hoard("waits." + kind, () -> await(kind));
         }
         LoadProgram.print("owns " + OWNED);
@@ -54,7 +54,7 @@ final class HoardingWork implements Runnable {
 
     private void await(WaitKind kind) throws InterruptedException {
         String object = "hoard/" + name + "/" + kind;
-        int waits = kind == WaitKind.CONDITION ? CONDITION_WAITS : WAITS;
+        int waits = kind.isCondition() ? CONDITION_WAITS : WAITS;
         kind.prepare(client, object);
         kind.begin(client, object, waits);
         tally.done("waits." + kind, waits);

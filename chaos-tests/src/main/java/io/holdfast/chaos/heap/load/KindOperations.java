@@ -5,13 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The operations of one kind of object, by the name of the facade's method, without {@code Async}. */
+/** The waits of one kind of object, and its operations by the name of the facade's method, without {@code Async}. */
 final class KindOperations {
     private final String kind;
+    private final List<WaitKind> waits;
     private final Map<String, LoadOperation> operations = new LinkedHashMap<>();
 
-    KindOperations(String kind) {
+    KindOperations(String kind, WaitKind... waits) {
         this.kind = kind;
+        this.waits = List.of(waits);
     }
 
     KindOperations with(String method, LoadOperation operation) {
@@ -19,6 +21,10 @@ final class KindOperations {
             throw new IllegalArgumentException(kind + "." + method + " is there twice");
         }
         return this;
+    }
+
+    List<WaitKind> waits() {
+        return waits;
     }
 
     String kind() {

@@ -5,10 +5,20 @@ import io.holdfast.client.latch.SharedLatch;
 
 /** Latches. */
 final class LatchOperations {
+    static final WaitKind WAIT = new WaitKind(
+            "LATCH",
+            (holder, name) -> holder.latch(name, 1),
+            (client, name) -> {
+                SharedLatch latch = client.latch(name, 1);
+                return number -> latch.awaitAsync();
+            },
+            (client, name) -> client.latch(name, 1).inspect().waiters().total(),
+            (client, name) -> client.latch(name, 1).countDown());
+
     private LatchOperations() {}
 
     static KindOperations all() {
-        return new KindOperations("latch")
+        return new KindOperations("latch", WAIT)
                 .with("countDown", context -> context.finish(any(context).countDownAsync()))
                 .with("trySetCount", context -> any(context).trySetCount(1 + context.below(3)))
                 .with("getCount", context -> any(context).getCount())

@@ -1,43 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Locks and RLocks. */
+/** Locks, and the operations that RLocks share with them. */
 final class LockOperations {
+    static final WaitKind WAIT = new WaitKind(
+            "LOCK",
+            (holder, name) -> holder.lock(name).acquire(),
+            (client, name) -> {
+                SharedLock lock = client.lock(name);
+                return number -> lock.acquireAsync();
+            },
+            (client, name) -> client.lock(name).getQueueLength(),
+            HoldfastClient::delete);
+
     private LockOperations() {}
 
-    static KindOperations lock() {
-        return mutex(new KindOperations("lock"), LockOperations::anyLock)
+    static KindOperations all() {
+        return mutex(new KindOperations("lock", WAIT), LockOperations::anyLock)
                 .with(
                         "locked",
                         context -> context.client().lock(context.name("lock")).locked());
-    }
-
-    static KindOperations rlock() {
-        return mutex(new KindOperations("rlock"), LockOperations::anyRLock)
-                .with("ownedBy", context -> {
-                    SharedRLock lock =
-                            context.client().rlock(context.name("rlock")).ownedBy(-1L - context.below(4));
-                    heldFor(context, lock.tryAcquire(context.patience()));
-                })
-                .with("isHeldByCurrentThread", context -> {
-                    SharedRLock lock = anyRLock(context);
-                    LockHandle outer = lock.tryAcquire(context.patience());
-                    if (outer != null) {
-                        LockHandle inner = lock.acquire();
-                        if (!lock.isHeldByCurrentThread() || lock.getHoldCount() != 2) {
-                            lock.token(); // throws if the lock was lost, which is no fault
-                        }
-                        inner.release();
-                        outer.release();
-                    }
-                });
     }
 
     static SharedMutex anyLock(OperationContext context) {
@@ -48,7 +39,7 @@ final class LockOperations {
         return context.open(context.name("rlock"), context.client()::rlock);
     }
 
-    private static KindOperations mutex(KindOperations kind, Function<OperationContext, SharedMutex> any) {
+    static KindOperations mutex(KindOperations kind, Function<OperationContext, SharedMutex> any) {
         return taking(kind, any)
                 .with("isLocked", context -> any.apply(context).isLocked())
                 .with("hasQueuedThreads", context -> any.apply(context).hasQueuedThreads())
@@ -106,7 +97,7 @@ final class LockOperations {
                 });
     }
 
-    private static void heldFor(OperationContext context, @Nullable LockHandle held) throws Exception {
+    static void heldFor(OperationContext context, @Nullable LockHandle held) throws Exception {
         if (held != null) {
             context.hold();
             if (context.coin()) {

@@ -36,7 +36,7 @@ final class ObjectOperations {
     }
 
     /**
-     * Creates one object without a name of every kind, and drops about two thirds; the end of the session drops the
+     * Creates objects without a name of many kinds, and drops about two thirds; the end of the session drops the
      * rest.
      */
     private static void createAndDrop(OperationContext context) {
@@ -49,6 +49,7 @@ final class ObjectOperations {
                 client.newSemaphore(1),
                 client.newBarrier(2),
                 client.newEvent(),
+                client.newLatch(1),
                 client.newValue(Typecode.INT64, 1L),
                 client.newArray(Typecode.INT64, 10),
                 client.newDict(),

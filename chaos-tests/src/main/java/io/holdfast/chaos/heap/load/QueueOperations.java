@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.inspect.WaiterList;
 import io.holdfast.client.queue.Delivery;
+import io.holdfast.client.queue.QueueInfo;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.ToLongBiFunction;
 
 /** Bounded queues, in which puts wait for room, and their deliveries. */
 @SuppressWarnings("ReturnValueIgnored") // only the calls matter
@@ -15,10 +21,31 @@ final class QueueOperations {
     private static final int MOST_ITEMS = 60;
     private static final int MOST_AT_ONCE = 20;
 
+    private static final WaitKind[] WAITS = {
+        new WaitKind(
+                "QUEUE_TAKE",
+                (holder, name) -> queue(holder, name),
+                queueWaits(SharedQueue::takeAsync),
+                queueWaiters(QueueInfo::getters),
+                QueueOperations::shutDownQueue),
+        new WaitKind(
+                "QUEUE_PUT",
+                QueueOperations::fillQueue,
+                queueWaits(queue -> queue.putAsync(new byte[1])),
+                queueWaiters(QueueInfo::putters),
+                QueueOperations::shutDownQueue),
+        new WaitKind(
+                "QUEUE_JOIN",
+                QueueOperations::fillQueue,
+                queueWaits(SharedQueue::joinAsync),
+                queueWaiters(QueueInfo::joiners),
+                QueueOperations::shutDownQueue)
+    };
+
     private QueueOperations() {}
 
     static KindOperations all() {
-        return looking(receiving(taking(putting(new KindOperations("queue")))));
+        return looking(receiving(taking(putting(new KindOperations("queue", WAITS)))));
     }
 
     private static KindOperations putting(KindOperations kind) {
@@ -137,5 +164,28 @@ final class QueueOperations {
         queue.putAll(context.blobs(MOST_AT_ONCE));
         context.finish(now ? queue.shutdownNowAsync() : queue.shutdownAsync());
         context.client().delete(name);
+    }
+
+    private static SharedQueue<byte[]> queue(HoldfastClient client, String name) {
+        return client.queue(name, byte[].class, QueueOptions.DEFAULT.maxsize(1));
+    }
+
+    private static void fillQueue(HoldfastClient holder, String name) throws InterruptedException {
+        queue(holder, name).put(new byte[1]);
+    }
+
+    private static WaitKind.Opening queueWaits(Function<SharedQueue<byte[]>, CompletableFuture<?>> wait) {
+        return (client, name) -> {
+            SharedQueue<byte[]> queue = queue(client, name);
+            return number -> wait.apply(queue);
+        };
+    }
+
+    private static ToLongBiFunction<HoldfastClient, String> queueWaiters(Function<QueueInfo, WaiterList> waiters) {
+        return (client, name) -> waiters.apply(queue(client, name).inspect()).total();
+    }
+
+    private static void shutDownQueue(HoldfastClient client, String name) {
+        queue(client, name).shutdownNow();
     }
 }

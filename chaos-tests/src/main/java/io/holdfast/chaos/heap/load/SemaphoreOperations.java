@@ -9,10 +9,23 @@ import java.util.concurrent.TimeUnit;
 final class SemaphoreOperations {
     private static final int PERMITS = 5;
 
+    static final WaitKind WAIT = new WaitKind(
+            "SEMAPHORE",
+            (holder, name) -> holder.semaphore(name, 0),
+            (client, name) -> {
+                SharedSemaphore semaphore = client.semaphore(name, 0);
+                return number -> semaphore.acquireAsync();
+            },
+            (client, name) -> client.semaphore(name, 0).getQueueLength(),
+            (client, name) -> {
+                SharedSemaphore semaphore = client.semaphore(name, 0);
+                semaphore.release(semaphore.getQueueLength());
+            });
+
     private SemaphoreOperations() {}
 
     static KindOperations all() {
-        KindOperations kind = new KindOperations("semaphore")
+        KindOperations kind = new KindOperations("semaphore", WAIT)
                 .with("acquire", context -> {
                     SharedSemaphore semaphore = any(context);
                     context.finish(semaphore.acquireAsync(1 + context.below(PERMITS)));

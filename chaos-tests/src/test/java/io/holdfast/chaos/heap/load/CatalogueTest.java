@@ -3,19 +3,15 @@ package io.holdfast.chaos.heap.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.ObjectFactory;
-import io.holdfast.client.object.SharedObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the heap run calls every method of every facade. */
@@ -43,24 +39,26 @@ class CatalogueTest {
             Map.entry("queue", Set.of("add", "containsAll", "removeAll", "retainAll")), // by offer and iterator
             Map.entry("list", Set.of("containsAll", "isEmpty", "subList")));
 
-    static Stream<Arguments> kinds() {
-        return Arrays.stream(ObjectFactory.class.getMethods())
-                .<Class<?>>map(Method::getReturnType)
-                .filter(SharedObject.class::isAssignableFrom)
-                .distinct()
-                .map(type -> Arguments.of(
-                        type.getSimpleName().substring("Shared".length()).toLowerCase(Locale.ROOT), type));
+    private static final String FACADES = "io.holdfast.chaos.heap.load.Catalogue#facades";
+
+    @ParameterizedTest
+    @MethodSource(FACADES)
+    void facadeThatWaits_hasAWaitKind(Class<?> facade) {
+        boolean waits = Arrays.stream(facade.getMethods())
+                .anyMatch(method -> List.of(method.getExceptionTypes()).contains(InterruptedException.class));
+
+        assertThat(!Catalogue.operationsOf(facade).waits().isEmpty())
+                .as("the operations of %s have a WaitKind", facade.getSimpleName())
+                .isEqualTo(waits);
     }
 
     @ParameterizedTest
-    @MethodSource("kinds")
-    void everyMethodOfAFacade_isAnOperationOfItsKind(String kind, Class<?> facade) {
+    @MethodSource(FACADES)
+    void everyMethodOfAFacade_isAnOperationOfItsKind(Class<?> facade) {
+        KindOperations there = Catalogue.operationsOf(facade);
+        String kind = there.kind();
         Set<String> missing = methods(facade);
-        Set<String> there = Catalogue.kinds().stream()
-                .filter(operations -> operations.kind().equals(kind))
-                .flatMap(operations -> operations.operations().keySet().stream())
-                .collect(Collectors.toSet());
-        missing.removeAll(there);
+        missing.removeAll(there.operations().keySet());
         missing.removeAll(LEFT_OUT.getOrDefault("", Set.of()));
         missing.removeAll(LEFT_OUT.getOrDefault(kind.equals("rlock") ? "lock" : kind, Set.of()));
         missing.removeAll(LEFT_OUT.getOrDefault(kind, Set.of()));

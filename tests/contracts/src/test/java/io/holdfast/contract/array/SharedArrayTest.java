@@ -13,6 +13,7 @@ import io.holdfast.client.errors.ObjectMismatchException;
 import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.math.BigInteger;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SharedArrayTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedArray<Long>> SAMPLE =
+            KindSample.of((client, name) -> client.array(name, Typecode.INT64, 3), array -> array.addAndGet(1, 1L));
 
     private final HoldfastClient client = shared.client();
 

@@ -10,12 +10,16 @@ import io.holdfast.client.barrier.SharedBarrier;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.ObjectMismatchException;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
+import io.holdfast.contract.WaitKind;
+import io.holdfast.contract.WaitKind.Wait;
 import java.time.Duration;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,6 +38,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedBarrierTest extends BarrierContract {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedBarrier> SAMPLE = KindSample.of(
+            (client, name) -> client.barrier(name, 1),
+            SharedBarrier::await,
+            new WaitKind("BARRIER", false, TimeoutException.class, null, (client, other, name) -> {
+                SharedBarrier mine = client.barrier(name, 2);
+                SharedBarrier theirs = other.barrier(name, 2);
+                return new Wait(mine::await, mine::awaitAsync, theirs::getNumberWaiting, theirs::await);
+            }));
 
     private final String name = shared.name();
 

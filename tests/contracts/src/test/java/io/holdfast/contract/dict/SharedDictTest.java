@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.contract.ForeignNull;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedDictTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedDict<String, Long>> SAMPLE = KindSample.of(
+            (client, name) -> client.dict(name, String.class, Long.class), dict -> dict.merge("key", 1L, Long::sum));
 
     private SharedDict<String, Long> dict;
     private SharedDict<String, Long> ofOther;

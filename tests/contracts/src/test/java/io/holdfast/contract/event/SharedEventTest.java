@@ -4,10 +4,14 @@ package io.holdfast.contract.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
+import io.holdfast.contract.WaitKind;
+import io.holdfast.contract.WaitKind.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +25,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedEventTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedEvent> SAMPLE = KindSample.of(
+            HoldfastClient::event,
+            event -> event.await(Duration.ZERO),
+            WaitKind.observing("EVENT", (client, other, name) -> {
+                SharedEvent mine = client.event(name);
+                SharedEvent theirs = other.event(name);
+                return new Wait(
+                        mine::await,
+                        mine::awaitAsync,
+                        () -> theirs.inspect().waiters().total(),
+                        theirs::set);
+            }));
 
     private SharedEvent event;
     private SharedEvent ofOther;

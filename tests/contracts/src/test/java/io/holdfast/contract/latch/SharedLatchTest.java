@@ -9,8 +9,11 @@ import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
+import io.holdfast.contract.WaitKind;
+import io.holdfast.contract.WaitKind.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +29,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SharedLatchTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedLatch> SAMPLE = KindSample.of(
+            (client, name) -> client.latch(name, 0),
+            latch -> latch.await(Duration.ZERO),
+            WaitKind.observing("LATCH", (client, other, name) -> {
+                SharedLatch mine = client.latch(name, 1);
+                SharedLatch theirs = other.latch(name, 1);
+                return new Wait(
+                        mine::await,
+                        mine::awaitAsync,
+                        () -> theirs.inspect().waiters().total(),
+                        theirs::countDown);
+            }));
 
     private interface TimedWait {
         boolean await(long time, TimeUnit unit) throws InterruptedException;

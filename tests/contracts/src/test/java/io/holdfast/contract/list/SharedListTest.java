@@ -12,6 +12,7 @@ import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.math.BigInteger;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedListTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedList<String>> SAMPLE =
+            KindSample.of((client, name) -> client.list(name, String.class), list -> list.add("element"));
 
     private SharedList<Object> list;
     private SharedList<Object> ofOther;

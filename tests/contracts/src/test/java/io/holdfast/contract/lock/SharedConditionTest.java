@@ -17,10 +17,12 @@ import io.holdfast.client.lock.SharedRLock;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Nested;
@@ -35,6 +37,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedConditionTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    @SuppressWarnings("WaitNotInLoop") // a single wait is tested
+    static final KindSample<SharedCondition> SAMPLE = KindSample.of(
+            (client, name) -> client.rlock(name + "/lock").condition(name),
+            condition -> {
+                condition.lock().lock();
+                try {
+                    condition.await(0, TimeUnit.SECONDS);
+                } finally {
+                    condition.lock().unlock();
+                }
+            },
+            LockWaits.LOCK.forCondition(),
+            LockWaits.RLOCK.forCondition(),
+            LockWaits.UNOWNED_LOCK.forCondition());
 
     private abstract static class OnTheCluster extends ConditionContract {
         private final SharedMutex lock;

@@ -12,6 +12,7 @@ import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
@@ -38,6 +39,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedLockTest extends LockContract {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedLock> SAMPLE = KindSample.of(
+            HoldfastClient::lock,
+            lock -> lock.acquire().close(),
+            LockWaits.LOCK.forLock(),
+            LockWaits.UNOWNED_LOCK.forLock());
 
     private SharedLock lock;
     private SharedLock ofOther;

@@ -16,6 +16,7 @@ import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.RLockOptions;
 import io.holdfast.client.lock.SharedRLock;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedRLockTest extends ReentrantContract {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    /** The call in the sample of Condition acquires an RLock. */
+    static final KindSample<SharedRLock> SAMPLE =
+            KindSample.of(HoldfastClient::rlock, SharedRLock::isLocked, LockWaits.RLOCK.forLock());
 
     private SharedRLock lock;
     private SharedRLock ofOther;

@@ -4,6 +4,7 @@ package io.holdfast.contract.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.ObjectMismatchException;
@@ -12,6 +13,7 @@ import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.namespace.SharedNamespace;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
@@ -32,6 +34,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedNamespaceTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedNamespace> SAMPLE =
+            KindSample.of(HoldfastClient::namespace, namespace -> namespace.set("name", "value"));
 
     private String name;
     private SharedNamespace namespace;

@@ -9,7 +9,7 @@ import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.namespace.SharedNamespace;
 import io.holdfast.client.queue.SharedQueue;
-import io.holdfast.client.value.Typecode;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.SharedCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,30 +167,8 @@ class CyclesTest {
     void objectsWithoutContents_areEqual_whateverTheirFacade() {
         String name = shared.name();
         SharedList<Object> list = client.newList();
-        List<Object> objects = List.of(
-                client.lock(name + "/lock"),
-                client.rlock(name + "/rlock"),
-                client.rlock(name + "/rlock").condition(name + "/condition"),
-                client.semaphore(name + "/semaphore", 1),
-                client.event(name + "/event"),
-                client.latch(name + "/latch", 0),
-                client.barrier(name + "/barrier", 2),
-                client.value(name + "/value", Typecode.INT64, 0L),
-                client.array(name + "/array", Typecode.INT64, 1),
-                client.queue(name + "/queue"),
-                client.namespace(name + "/namespace"));
-        List<Object> facadesOfAnother = List.of(
-                shared.other().lock(name + "/lock"),
-                shared.other().rlock(name + "/rlock"),
-                shared.other().rlock(name + "/rlock").condition(name + "/condition"),
-                shared.other().semaphore(name + "/semaphore", 1),
-                shared.other().event(name + "/event"),
-                shared.other().latch(name + "/latch", 0),
-                shared.other().barrier(name + "/barrier", 2),
-                shared.other().value(name + "/value", Typecode.INT64, 0L),
-                shared.other().array(name + "/array", Typecode.INT64, 1),
-                shared.other().queue(name + "/queue"),
-                shared.other().namespace(name + "/namespace"));
+        List<Object> objects = objectsWithoutContents(client, name);
+        List<Object> facadesOfAnother = objectsWithoutContents(shared.other(), name);
         assertThat(objects).isEqualTo(facadesOfAnother).hasSameHashCodeAs(facadesOfAnother);
         list.addAll(objects);
         assertThat(list.equals(facadesOfAnother)).isTrue();
@@ -200,5 +178,12 @@ class CyclesTest {
         for (int i = 1; i < objects.size(); i++) {
             assertThat(objects.get(i)).isNotEqualTo(facadesOfAnother.get(i - 1));
         }
+    }
+
+    private static List<Object> objectsWithoutContents(HoldfastClient client, String name) {
+        return KindSample.all().entrySet().stream()
+                .<Object>map(kind -> kind.getValue().open().apply(client, name + "/" + kind.getKey()))
+                .filter(object -> !(object instanceof List || object instanceof Map))
+                .toList();
     }
 }

@@ -18,6 +18,7 @@ import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.contract.Await;
 import io.holdfast.contract.ForeignNull;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
@@ -37,6 +38,14 @@ class SharedQueueTest {
 
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedQueue<String>> SAMPLE = KindSample.of(
+            (client, name) -> client.queue(name, String.class),
+            queue -> {
+                queue.add("item");
+                queue.poll();
+            },
+            QueueWaits.all());
 
     private final String name = shared.name();
 

@@ -15,7 +15,10 @@ import io.holdfast.client.semaphore.SemaphoreInfo;
 import io.holdfast.client.semaphore.SemaphoreOptions;
 import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.SharedCluster;
+import io.holdfast.contract.WaitKind;
+import io.holdfast.contract.WaitKind.Wait;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,25 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SharedSemaphoreTest extends SemaphoreContract {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedSemaphore> SAMPLE = KindSample.of(
+            (client, name) -> client.boundedSemaphore(name, 1),
+            semaphore -> {
+                semaphore.acquire();
+                semaphore.release();
+            },
+            WaitKind.granting("SEMAPHORE", (client, other, name) -> {
+                SharedSemaphore mine = client.semaphore(name, 1);
+                SharedSemaphore theirs = other.semaphore(name, 1);
+                theirs.acquire();
+                return new Wait(
+                        timeout -> mine.tryAcquire(1, timeout),
+                        timeout -> mine.tryAcquireAsync(1, timeout),
+                        theirs::getQueueLength,
+                        theirs::release,
+                        WaitKind::count,
+                        () -> 1 - theirs.availablePermits());
+            }));
 
     private final String name = shared.name();
 

@@ -27,6 +27,7 @@ import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,6 +163,7 @@ class OtherClusterTest {
                 HoldfastClient survivor = cluster.connect()) {
             Map<String, ThrowingCallable> uses = new LinkedHashMap<>(usesOfLocks(survivor));
             uses.putAll(usesOfContainers(survivor));
+            KindSample.all().forEach((kind, sample) -> uses.put(kind, sample.callOf(survivor, kind)::run));
 
             formAnew(cluster);
             HoldfastClient newcomer = cluster.connect();

@@ -14,16 +14,16 @@ import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
+import io.holdfast.contract.OtherThread.Action;
 import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,49 +42,11 @@ class ProgramFaultsTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
 
-    private interface Call {
-        void run() throws InterruptedException, BrokenBarrierException, TimeoutException;
-    }
-
     /** Calls that leave nothing held or waiting when they succeed. */
-    private static List<Call> calls(HoldfastClient client, String name) {
-        SharedLock lock = client.lock(name + "/lock");
-        SharedRLock rlock = client.rlock(name + "/rlock");
-        SharedCondition condition = rlock.condition(name + "/condition");
-        SharedSemaphore semaphore = client.boundedSemaphore(name + "/semaphore", 1);
-        var event = client.event(name + "/event");
-        var latch = client.latch(name + "/latch", 0);
-        var barrier = client.barrier(name + "/barrier", 1);
-        var queue = client.queue(name + "/queue", String.class);
-        var dict = client.dict(name + "/dict", String.class, Long.class);
-        var list = client.list(name + "/list", String.class);
-        var array = client.array(name + "/array", Typecode.INT64, 3);
-        var value = client.value(name + "/value", Typecode.INT64, 0L);
-        var namespace = client.namespace(name + "/namespace");
-        return List.of(
-                () -> lock.acquire().close(),
-                () -> {
-                    rlock.lock();
-                    try {
-                        condition.await(0, TimeUnit.SECONDS);
-                    } finally {
-                        rlock.unlock();
-                    }
-                },
-                () -> {
-                    semaphore.acquire();
-                    semaphore.release();
-                },
-                () -> event.await(Duration.ZERO),
-                () -> latch.await(Duration.ZERO),
-                barrier::await,
-                () -> queue.add("item"),
-                queue::poll,
-                () -> dict.merge("key", 1L, Long::sum),
-                () -> list.add("element"),
-                () -> array.addAndGet(1, 1L),
-                () -> value.addAndGet(1L),
-                () -> namespace.set("name", "value"));
+    private static List<Action> calls(HoldfastClient client, String name) {
+        List<Action> calls = new ArrayList<>();
+        KindSample.all().forEach((kind, sample) -> calls.add(sample.callOf(client, name + "/" + kind)));
+        return calls;
     }
 
     @Test
@@ -93,7 +55,7 @@ class ProgramFaultsTest {
         String name = shared.name();
         try (HoldfastClient client = shared.cluster().connect()) {
             long session = client.sessionId();
-            for (Call call : calls(client, name)) {
+            for (Action call : calls(client, name)) {
                 call.run();
                 for (int round = 0; round < 2; round++) {
                     AtomicReference<Throwable> thrown = new AtomicReference<>();
@@ -107,13 +69,13 @@ class ProgramFaultsTest {
                 call.run();
             }
             assertThat(client.sessionId()).isEqualTo(session);
-            for (Call call : calls(shared.other(), name)) {
+            for (Action call : calls(shared.other(), name)) {
                 call.run(); // nothing is held by a thread that has ended
             }
         }
     }
 
-    private static Throwable overflow(Call call) {
+    private static Throwable overflow(Action call) {
         try {
             return descend(call, 0);
         } catch (Throwable e) {
@@ -121,7 +83,7 @@ class ProgramFaultsTest {
         }
     }
 
-    private static Throwable descend(Call call, int depth) throws Exception {
+    private static Throwable descend(Action call, int depth) throws Exception {
         if (depth < 0) {
             return null; // no stack is that deep
         }

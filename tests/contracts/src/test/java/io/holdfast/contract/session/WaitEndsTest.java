@@ -9,15 +9,16 @@ import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.contract.Await;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
+import io.holdfast.contract.WaitKind;
 import io.holdfast.testing.SessionEnds;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +53,8 @@ class WaitEndsTest {
     @SuppressWarnings("try") // closing the client is one of the ends
     void afterTheWait_clientAndClusterAgreeOnWhatIsHeld(End end, boolean async) throws Exception {
         try (HoldfastClient client = shared.cluster().connect()) {
-            List<Case> cases = Stream.of(WaitKind.values())
+            List<Case> cases = KindSample.all().values().stream()
+                    .flatMap(sample -> sample.waits().stream())
                     .filter(kind -> end != End.LOCK_FORCED_BEFORE || kind.isCondition())
                     .map(kind -> new Case(kind, end, async))
                     .toList();
@@ -83,7 +85,7 @@ class WaitEndsTest {
             try {
                 threads.get(i).result();
             } catch (Exception e) {
-                throw new AssertionError(cases.get(i).kind + ": " + e.getMessage(), e);
+                throw new AssertionError(cases.get(i).kind.name() + ": " + e.getMessage(), e);
             }
         }
     }
@@ -104,11 +106,11 @@ class WaitEndsTest {
         }
 
         void begin(HoldfastClient client) throws Exception {
-            wait = kind.prepare(client, shared.other(), name);
+            wait = kind.preparation().prepare(client, shared.other(), name);
             if (end == End.DELETED_BEFORE) {
                 shared.other().delete(name);
             } else if (end == End.LOCK_FORCED_BEFORE) {
-                kind.mutex(shared.other(), name + "/lock").forceRelease();
+                kind.lock().apply(shared.other(), name).forceRelease();
             }
             Duration timeout = end == End.TIMED_OUT ? Duration.ofMillis(1) : Duration.ofHours(1);
             if (async) {
@@ -172,11 +174,11 @@ class WaitEndsTest {
         private Class<?> expectedFailure() {
             return switch (end) {
                 case GRANTED -> null;
-                case TIMED_OUT -> kind == WaitKind.BARRIER ? TimeoutException.class : null;
+                case TIMED_OUT -> kind.timeoutFailure();
                 case CANCELLED -> async ? CancellationException.class : InterruptedException.class;
                 case DELETED_BEFORE, DELETED_MEANWHILE -> ObjectDeletedException.class;
                 case LOCK_FORCED_BEFORE ->
-                    kind == WaitKind.CONDITION_OF_UNOWNED_LOCK
+                    kind.name().equals("CONDITION_OF_UNOWNED_LOCK")
                             ? IllegalMonitorStateException.class
                             : LeaseLostException.class;
                 case SESSION_ENDED -> SessionLostException.class;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
+import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
 import java.math.BigInteger;
@@ -23,6 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedValueTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
+
+    static final KindSample<SharedValue<Long>> SAMPLE =
+            KindSample.of((client, name) -> client.value(name, Typecode.INT64, 0L), value -> value.addAndGet(1L));
 
     /** Returns the range of each integer type code, whatever the range of Java's type. */
     static Stream<Arguments> integers() {
