@@ -31,9 +31,12 @@ import io.holdfast.statemachine.lock.LockMachine;
 import io.holdfast.statemachine.namespace.NamespaceMachine;
 import io.holdfast.statemachine.queue.QueueMachine;
 import io.holdfast.statemachine.semaphore.SemaphoreMachine;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.value.ValueMachine;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Registers every kind of object. Each switch has a case per kind and no default, so that the compiler asks for a new
@@ -73,6 +76,14 @@ public final class Kinds implements KindRegistry {
             case KIND_ARRAY -> array;
             case KIND_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("no object is of kind " + kind);
         };
+    }
+
+    /** Returns all tables of the store. */
+    public List<Table<?>> tables() {
+        Stream<Table<?>> ofKinds = Stream.of(Kind.values())
+                .filter(kind -> kind != Kind.KIND_UNSPECIFIED && kind != Kind.UNRECOGNIZED)
+                .flatMap(kind -> of(kind).tables().stream());
+        return Stream.concat(Tables.declared().stream(), ofKinds).distinct().toList();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.holdfast.server.fixture.RecordedRelease;
 import io.holdfast.server.fixture.RecordedStep;
 import io.holdfast.server.fixture.StoredSchema;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.store.SnapshotView;
@@ -95,7 +96,7 @@ class FirstVersionRecordingTest {
     private Map<String, Object> visibleRows(Store store) {
         Map<String, Object> rows = new TreeMap<>();
         View view = new SnapshotView(store);
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             if (schema.contains(StoredSchema.name(table)) && !GARBAGE_COLLECTION.contains(table)) {
                 view.scan(table, table.key(), Integer.MAX_VALUE)
                         .forEach(row -> rows.put(table + " " + row.key(), visible(row.row())));

@@ -8,7 +8,9 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.View;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,11 @@ public interface KindMachine {
     /** Returns whether an inspection contains values, so that the right to write is not enough for it. */
     default boolean inspectsValues() {
         return false;
+    }
+
+    /** Returns the tables that the package of the kind declares. It may also return some of {@code Tables}. */
+    default List<Table<?>> tables() {
+        return List.of();
     }
 
     // References and contents.

@@ -10,6 +10,7 @@ import io.holdfast.statemachine.rows.WaitQueue;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.View;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -31,6 +32,11 @@ public abstract class TypedMachine<R extends MessageLite, C> implements KindMach
         this.kind = kind;
         this.table = table;
         this.objectOf = objectOf;
+    }
+
+    @Override
+    public List<Table<?>> tables() {
+        return List.of(table);
     }
 
     /** Applies a command, or refuses it if its object does not exist or is of another kind. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.latch;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Inspection;
@@ -22,7 +23,7 @@ import io.holdfast.statemachine.core.Timeout;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.LatchRow;
 import io.holdfast.statemachine.rows.WaitQueue;
-import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +31,11 @@ import org.jspecify.annotations.Nullable;
  * waiters. Each of them returns true, even if the count is set again before its outcome is sent.
  */
 public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand> {
+    /** Latches: {@code object -> LatchRow}. */
+    static final Table<LatchRow> LATCHES = new Table<>(43, "LATCHES", LatchRow.parser(), ClusterVersions.FIRST);
+
     public LatchMachine() {
-        super(Kind.KIND_LATCH, Tables.LATCHES, LatchCommand::getObject);
+        super(Kind.KIND_LATCH, LATCHES, LatchCommand::getObject);
     }
 
     @Override

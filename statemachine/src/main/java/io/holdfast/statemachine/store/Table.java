@@ -4,7 +4,6 @@ package io.holdfast.statemachine.store;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.holdfast.protocol.ClusterVersions;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -18,12 +17,13 @@ public final class Table<R extends MessageLite> {
     private final Parser<R> parser;
     private final int since;
 
-    Table(int prefix, String name, Parser<R> parser) {
-        this(prefix, name, parser, ClusterVersions.FIRST);
-    }
-
-    /** Creates a table that exists from a cluster version on. */
-    Table(int prefix, String name, Parser<R> parser, int since) {
+    /**
+     * Creates a table.
+     *
+     * @param prefix the number of the table and first byte of its keys, 1 to 127; it never changes and is never reused
+     * @param since the first cluster version that has the table
+     */
+    public Table(int prefix, String name, Parser<R> parser, int since) {
         this.since = since;
         this.prefix = (byte) prefix;
         this.name = name;
@@ -62,7 +62,7 @@ public final class Table<R extends MessageLite> {
         return Key.of(prefix, text);
     }
 
-    R parse(byte[] bytes) {
+    public R parse(byte[] bytes) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {

@@ -24,7 +24,6 @@ import io.holdfast.statemachine.rows.GarbagePendingRow;
 import io.holdfast.statemachine.rows.GarbageRow;
 import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.HoldingRow;
-import io.holdfast.statemachine.rows.LatchRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.LockRow;
@@ -56,8 +55,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * All tables of the store. The comment of each table shows its key and the message type of its rows. The first byte of
- * a key is the number of the table, which never changes.
+ * The tables of the core and of several kinds. A kind can also declare tables in its own package. The comment of each
+ * table shows its key and the message type of its rows.
  */
 public final class Tables {
     private static final List<Table<?>> ALL = new ArrayList<>();
@@ -160,9 +159,6 @@ public final class Tables {
     /** Large outcomes; their rows in REPLIES are empty: {@code session | sequence -> Outcome}. */
     public static final Table<Outcome> LARGE_REPLIES = table(42, "LARGE_REPLIES", Outcome.parser());
 
-    /** Latches: {@code object -> LatchRow}. */
-    public static final Table<LatchRow> LATCHES = table(43, "LATCHES", LatchRow.parser());
-
     /** Users, roles and tokens: {@code [] -> AccessRules}. */
     public static final Table<AccessRules> ACCESS =
             table(44, "ACCESS", AccessRules.parser(), ClusterVersions.ACCESS_CONTROL);
@@ -186,8 +182,8 @@ public final class Tables {
 
     private Tables() {}
 
-    /** Returns all tables, in the order of their numbers. */
-    public static List<Table<?>> all() {
+    /** Returns the tables of this class. {@code Kinds.tables} returns all tables of the store. */
+    public static List<Table<?>> declared() {
         return Collections.unmodifiableList(ALL);
     }
 

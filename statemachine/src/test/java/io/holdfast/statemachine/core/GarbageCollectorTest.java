@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.DropHandle;
 import io.holdfast.protocol.v1.QueueInspection;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.core.ApplyResult.CollectionResult;
@@ -410,7 +411,7 @@ class GarbageCollectorTest {
     }
 
     private void assertNothingLeft() {
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             if (table != Tables.META && table != Tables.SESSIONS && table != Tables.REPLIES) {
                 assertThat(script.view().scan(table, table.key(), 10))
                         .as("%s", table)

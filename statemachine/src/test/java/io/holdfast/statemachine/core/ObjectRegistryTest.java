@@ -15,6 +15,7 @@ import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.event.EventDsl;
 import io.holdfast.statemachine.store.Table;
@@ -250,7 +251,7 @@ class ObjectRegistryTest {
                 b event.wait E         | -
                 a delete D1            | a true, b OBJECT_DELETED
                 """);
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             if (table != Tables.META && table != Tables.SESSIONS && table != Tables.REPLIES) {
                 assertThat(script.view().scan(table, table.key(), 1))
                         .as("%s", table)

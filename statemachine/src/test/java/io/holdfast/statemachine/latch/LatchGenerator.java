@@ -5,7 +5,6 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.RareOperations;
@@ -24,7 +23,7 @@ public final class LatchGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.LATCHES);
+        return List.of(LatchMachine.LATCHES);
     }
 
     @Override

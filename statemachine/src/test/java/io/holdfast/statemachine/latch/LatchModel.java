@@ -15,7 +15,6 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.rows.LatchRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.BroadcastModel;
 import io.holdfast.statemachine.world.Invariant;
@@ -62,7 +61,7 @@ final class LatchModel extends BroadcastModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        LatchRow row = view.require(Tables.LATCHES, Tables.LATCHES.key(id));
+        LatchRow row = view.require(LatchMachine.LATCHES, LatchMachine.LATCHES.key(id));
         unless(
                 row.getCount() != 0 || row.getWaiters().getHead() == 0 || WaitQueueRows.isServed(view, this),
                 Invariant.NO_LOST_WAKE_UP,
@@ -75,7 +74,11 @@ final class LatchModel extends BroadcastModel {
 
     @Override
     public void checkGone(View view) {
-        unless(view.get(Tables.LATCHES, Tables.LATCHES.key(id)) == null, Invariant.NOTHING_LEFT, "latch %s", id);
+        unless(
+                view.get(LatchMachine.LATCHES, LatchMachine.LATCHES.key(id)) == null,
+                Invariant.NOTHING_LEFT,
+                "latch %s",
+                id);
     }
 
     @Override

@@ -22,7 +22,9 @@ public final class KeyScan {
 
     /** Returns all keys of the table, in their order. */
     public static List<Key> keys(View view, Table<?> table) {
-        return view.scan(new Table<>(table.prefix(), table.name(), SKIP), table.key(), Integer.MAX_VALUE).stream()
+        return view
+                .scan(new Table<>(table.prefix(), table.name(), SKIP, table.since()), table.key(), Integer.MAX_VALUE)
+                .stream()
                 .map(View.Row::key)
                 .toList();
     }

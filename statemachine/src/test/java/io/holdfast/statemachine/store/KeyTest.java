@@ -3,6 +3,7 @@ package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.statemachine.Kinds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +63,7 @@ class KeyTest {
 
     @Test
     void prefix_comesBeforeItsKeys_andAfterPrefixBehindThem() {
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             for (long number : NUMBERS) {
                 Key prefix = table.key(number);
                 assertThat(prefix).isGreaterThanOrEqualTo(table.key());

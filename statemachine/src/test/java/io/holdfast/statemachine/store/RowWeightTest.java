@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.MapValue;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
@@ -77,7 +78,7 @@ class RowWeightTest {
     /** A row that is too light lets the cache fill the heap of every node, again after each restart. */
     @Test
     void rowsOfAllTables_countTheirValues() {
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             Message row = withNumbers(((Message) table.parse(new byte[0])).toBuilder());
             if (row != null && table != Tables.OBJECTS) { // it stores parameters without their initial values
                 assertThat(times(row)).as(table.name()).isGreaterThan(10);

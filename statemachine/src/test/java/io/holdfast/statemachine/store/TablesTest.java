@@ -4,7 +4,11 @@ package io.holdfast.statemachine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Modifier;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.statemachine.Kinds;
+import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -16,29 +20,37 @@ class TablesTest {
     void tables_haveDistinctPrefixesAndNames() {
         Set<Byte> prefixes = new HashSet<>();
         Set<String> names = new HashSet<>();
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             assertThat(prefixes.add(table.prefix())).as("prefix of %s", table).isTrue();
             assertThat(names.add(table.name())).as("name of %s", table).isTrue();
             assertThat((int) table.prefix()).as("the state hash reads 0 to 254").isPositive();
         }
     }
 
+    /** The checks of the stored schema and of leftover rows see only the listed tables. */
     @Test
     void tables_areAllListed_underTheirOwnNames() throws IllegalAccessException {
-        for (var field : Tables.class.getDeclaredFields()) {
-            if (field.getType() == Table.class && Modifier.isPublic(field.getModifiers())) {
-                Table<?> table = (Table<?>) field.get(null);
-                assertThat(table.name()).isEqualTo(field.getName());
-                assertThat(Tables.all()).contains(table);
-            }
+        List<Field> constants = new ClassFileImporter()
+                .importUrl(Tables.class.getProtectionDomain().getCodeSource().getLocation()).stream()
+                        .flatMap(type -> type.getFields().stream())
+                        .filter(field -> field.getRawType().isEquivalentTo(Table.class)
+                                && field.getModifiers().contains(JavaModifier.STATIC))
+                        .map(JavaField::reflect)
+                        .toList();
+        assertThat(constants).hasSizeGreaterThan(Tables.declared().size());
+        for (Field field : constants) {
+            field.setAccessible(true);
+            Table<?> table = (Table<?>) field.get(null);
+            assertThat(table.name()).isEqualTo(field.getName());
+            assertThat(Kinds.ALL.tables())
+                    .as("KindMachine.tables returns %s", field)
+                    .contains(table);
         }
     }
 
     @Test
-    void tables_areInTheOrderOfTheirNumbers() {
-        List<Byte> prefixes =
-                Tables.all().stream().map(Table::prefix).map(Byte::valueOf).toList();
-        assertThat(prefixes).isSorted();
+    void declaredTables_areInTheOrderOfTheirNumbers() {
+        assertThat(Tables.declared().stream().map(Table::prefix).toList()).isSorted();
     }
 
     @Test

@@ -81,7 +81,7 @@ class SeededBugsTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"KIND_UNSPECIFIED", "UNRECOGNIZED"})
     void packageOfAKind_hasABug(Kind kind) throws IOException, ReflectiveOperationException {
-        String name = new Kinds().of(kind).getClass().getPackageName();
+        String name = Kinds.ALL.of(kind).getClass().getPackageName();
         String folder = name.substring(name.lastIndexOf('.') + 1) + "/";
 
         assertThat(all().stream().flatMap(bug -> bug.patches().stream()))

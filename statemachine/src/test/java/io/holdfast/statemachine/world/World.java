@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.core.ApplyListener;
@@ -313,7 +314,7 @@ public final class World {
         step(LogEntry.newBuilder().addItems(TrafficGenerator.close(session)).build());
         finish(traffic.work());
         rowsCheck.all(store);
-        for (Table<?> table : Tables.all()) {
+        for (Table<?> table : Kinds.ALL.tables()) {
             int rows = kernel.view().scan(table, table.key(), Integer.MAX_VALUE).size();
             unless(table == Tables.META || rows == 0, Invariant.NOTHING_LEFT, "%s rows are left in %s", rows, table);
         }
