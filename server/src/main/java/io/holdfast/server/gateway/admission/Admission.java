@@ -31,15 +31,6 @@ public final class Admission {
     private final Consumer<String> refusedBounds;
     private final Predicate<String> exists;
 
-    /** Creates an admission that knows no objects. */
-    Admission(
-            int maxValueBytes,
-            Supplier<Optional<LowDisk>> lowDisk,
-            Consumer<String> refusedBounds,
-            VersionGate versions) {
-        this(maxValueBytes, lowDisk, refusedBounds, versions, name -> false);
-    }
-
     /**
      * @param maxValueBytes the limit of a value
      * @param lowDisk returns a node whose disk is low; empty if there is none

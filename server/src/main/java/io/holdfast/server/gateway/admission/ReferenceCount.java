@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.admission;
 
+import com.google.common.collect.Lists;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import java.util.List;
@@ -14,40 +15,23 @@ final class ReferenceCount {
 
     /** Returns whether the values contain more references than the limit. */
     static boolean isAbove(int limit, List<Value> values) {
-        int left = limit;
-        for (Value value : values) {
-            left -= count(value, left);
-            if (left < 0) {
-                return true;
-            }
+        return count(values, limit) > limit;
+    }
+
+    private static int count(List<Value> values, int limit) {
+        int count = 0;
+        for (int i = 0; i < values.size() && count <= limit; i++) {
+            count += count(values.get(i), limit - count);
         }
-        return false;
+        return count;
     }
 
     /** Returns the number of references in the value, or any number above the limit if it contains more. */
     private static int count(Value value, int limit) {
         return switch (value.getKindCase()) {
             case REFERENCE -> 1;
-            case LIST -> {
-                int count = 0;
-                for (Value element : value.getList().getElementsList()) {
-                    if (count > limit) {
-                        break;
-                    }
-                    count += count(element, limit - count);
-                }
-                yield count;
-            }
-            case MAP -> {
-                int count = 0;
-                for (MapEntry entry : value.getMap().getEntriesList()) {
-                    if (count > limit) {
-                        break;
-                    }
-                    count += count(entry.getValue(), limit - count);
-                }
-                yield count;
-            }
+            case LIST -> count(value.getList().getElementsList(), limit);
+            case MAP -> count(Lists.transform(value.getMap().getEntriesList(), MapEntry::getValue), limit);
             case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, OPAQUE, KIND_NOT_SET -> 0;
         };
     }

@@ -20,7 +20,7 @@ public final class OutcomeLookup {
      * command.
      */
     public static @Nullable Result find(View view, SessionId session, long sequence) {
-        Outcome kept = kept(view, session, sequence);
+        Outcome kept = Replies.find(view, session, sequence);
         if (kept != null) {
             return Result.newBuilder().setId(sequence).setOutcome(kept).build();
         }
@@ -33,9 +33,5 @@ public final class OutcomeLookup {
                 .setId(sequence)
                 .setParked(Parked.getDefaultInstance())
                 .build();
-    }
-
-    private static @Nullable Outcome kept(View view, SessionId session, long sequence) {
-        return Replies.find(view, session, sequence);
     }
 }

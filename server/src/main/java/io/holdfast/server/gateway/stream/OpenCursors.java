@@ -43,6 +43,12 @@ final class OpenCursors implements AutoCloseable {
     /** Maximum number of batches with deferred queries. Each one keeps the rows that its entry has changed. */
     static final int DEFERRING_BATCHES = 16;
 
+    /** Answer to a query that has thrown an exception. */
+    static final Answer FAILED = QueryRefusals.refused(
+                    RefusalCode.INTERNAL,
+                    "The server failed to answer this query. The log of the leader has the cause.")
+            .build();
+
     private static final long UNUSED_NANOS = 60_000_000_000L;
 
     private final ConcurrentHashMap<Long, Open> open = new ConcurrentHashMap<>();
@@ -197,10 +203,7 @@ final class OpenCursors implements AutoCloseable {
             answer = read.get();
         } catch (RuntimeException e) {
             LOG.error("cursor query failed query={}", query, e);
-            answer = QueryRefusals.refused(
-                            RefusalCode.INTERNAL,
-                            "The server failed to answer this query. The log of the leader has" + " the cause.")
-                    .build();
+            answer = FAILED;
         }
         stream.times.end(query.getId(), answer);
         if (stream.add(query.getId(), answer)) {

@@ -73,11 +73,6 @@ final class OpenStreams {
                 + "). Close unused clients, or raise the limit on all nodes.";
     }
 
-    /** Notes that the stream has sent Hello. */
-    void greeted(SessionStream stream) {
-        unopened.remove(stream);
-    }
-
     /** Removes a stream that has ended. */
     void remove(SessionStream stream) {
         streams.remove(stream);

@@ -6,7 +6,6 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
-import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.EntryPace;
 import io.holdfast.server.gateway.log.GatewayRequest;
@@ -14,7 +13,6 @@ import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.gateway.log.WindowShare;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.core.ApplyResult;
-import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
@@ -132,7 +130,9 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
             throw e;
         } catch (RuntimeException e) {
             LOG.error("request failed request={}", request, e);
-            refuse(request);
+            if (request instanceof StreamRequest.QueryRequest query) {
+                delivery.answered(query.stream(), query.query().getId(), OpenCursors.FAILED);
+            }
         }
     }
 
@@ -194,18 +194,6 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
         queryWork += work;
         slowQueryWork += query.isSlow() ? work : 0;
         return work;
-    }
-
-    private void refuse(GatewayRequest request) {
-        if (request instanceof StreamRequest.QueryRequest query) {
-            delivery.answered(
-                    query.stream(),
-                    query.query().getId(),
-                    QueryRefusals.refused(
-                                    RefusalCode.INTERNAL,
-                                    "The server failed to answer this query. The log of the leader has the cause.")
-                            .build());
-        }
     }
 
     @Override

@@ -66,6 +66,7 @@ final class SessionCall implements StreamObserver<ClientFrame>, KeepAliveReceive
             return;
         }
         greeted = true;
+        context.unopened.remove(stream);
         context.handshake.hello(stream, hello);
     }
 

@@ -75,7 +75,6 @@ final class SessionHandshake {
      * During an election, the answer follows when there is a leader.
      */
     void hello(SessionStream stream, Hello hello) {
-        streams.greeted(stream);
         if (isForOtherCluster(hello)) {
             stream.notLeader(directory.hint());
         } else if (!answer(stream, hello)) {

@@ -43,11 +43,6 @@ final class StreamRegistry {
         flow.opened(stream);
     }
 
-    /** Notes that the stream has received Hello. */
-    void greeted(SessionStream stream) {
-        open.greeted(stream);
-    }
-
     /** Returns the notices of the streams. */
     Notices notices() {
         return notices;

@@ -88,7 +88,8 @@ class AdmissionTest {
             LIMIT,
             () -> diskIsLow ? Optional.of(new LowDisk("n2", diskIsVeryLow)) : Optional.empty(),
             refusedBounds::add,
-            new VersionGate(() -> version));
+            new VersionGate(() -> version),
+            name -> false);
 
     @Test
     void value_atTheLimit_isAdmitted() {
@@ -166,7 +167,11 @@ class AdmissionTest {
         Value.Builder around = Value.newBuilder();
         around.getMapBuilder().addEntriesBuilder().setKey(SMALL).setValue(most);
         Admission large = new Admission(
-                Limits.VALUE_BYTES, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST));
+                Limits.VALUE_BYTES,
+                Optional::empty,
+                bound -> {},
+                new VersionGate(() -> ClusterVersions.LATEST),
+                name -> false);
         Command.Builder command = command();
 
         command.getListBuilder().getExtendBuilder().addValues(most);

@@ -46,7 +46,11 @@ class ReferenceCountTest {
     private static final int MOST = Limits.REFERENCES_PER_COMMAND;
 
     private final Admission admission = new Admission(
-            Limits.VALUE_BYTES, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST));
+            Limits.VALUE_BYTES,
+            Optional::empty,
+            bound -> {},
+            new VersionGate(() -> ClusterVersions.LATEST),
+            name -> false);
 
     /** Command of one kind that stores the given values. */
     private record Storing(String name, Function<List<Value>, Command> command) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UnknownFieldTest {
-    private final Admission admission =
-            new Admission(1_000, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST));
+    private final Admission admission = new Admission(
+            1_000, Optional::empty, bound -> {}, new VersionGate(() -> ClusterVersions.LATEST), name -> false);
 
     /** A node stops at an unknown field in the log, so a client must not be able to write one. */
     @Test

@@ -14,7 +14,12 @@ import org.junit.jupiter.api.Test;
 
 class VersionGateTest {
     private static Command admit(Command command, int clusterVersion) {
-        return new Admission(1_000, Optional::empty, bound -> {}, new VersionGate(() -> clusterVersion, message -> 2))
+        return new Admission(
+                        1_000,
+                        Optional::empty,
+                        bound -> {},
+                        new VersionGate(() -> clusterVersion, message -> 2),
+                        name -> false)
                 .admit(command);
     }
 

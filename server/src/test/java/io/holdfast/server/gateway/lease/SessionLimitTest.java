@@ -3,13 +3,13 @@ package io.holdfast.server.gateway.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.server.gateway.stream.LimitMeters;
 import io.holdfast.server.metrics.LimitMetrics;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class SessionLimitTest {
-    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final LimitMeters registry = new LimitMeters();
     private final AtomicLong open = new AtomicLong();
     private final SessionLimit limit = new SessionLimit(3, open::get, new LimitMetrics(registry));
 
@@ -26,11 +26,7 @@ class SessionLimitTest {
                 .isEqualTo("The cluster has reached its limit of 3 open sessions (limits.sessions). Close unused"
                         + " clients, or"
                         + " raise the limit on all nodes; then try again.");
-        assertThat(registry.get("holdfast.limit.refused")
-                        .tag("limit", "limits.sessions")
-                        .counter()
-                        .count())
-                .isEqualTo(1);
+        assertThat(registry.refused("limits.sessions")).isEqualTo(1);
 
         open.set(2);
         assertThat(limit.begin(0)).isNull();

@@ -16,7 +16,6 @@ import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.store.MemoryStore;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Gateway without a cluster. It leads in term 1, and each batch is committed and applied immediately. */
 public final class LeadingGateway implements AutoCloseable {
-    final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    final LimitMeters metrics = new LimitMeters();
     final Kernel kernel = new Kernel(new MemoryStore());
     public final Gateway gateway;
     final StreamContext context;

@@ -29,18 +29,14 @@ class LostOutcomesTest {
 
     private final LeadingGateway leader = new LeadingGateway(Configs.of("lost", Path.of("unused"), 1));
     private final FakeClient first = new FakeClient();
-    private final SessionStream stream = leader.connect(first);
-    private SessionKey lost;
+    private final SessionStream stream = leader.greet(first, Hello.newBuilder().setAcknowledgesAtOnce(true));
+    private final SessionKey lost = first.frames.get(0).getWelcome().getSession();
     private long sequence;
     private long queue;
     private long semaphore;
 
     @BeforeEach
     void take() throws TextFormat.ParseException {
-        leader.callOf(stream)
-                .onNext(TextFormat.parse("hello { version: 1 acknowledges_at_once: true }", ClientFrame.class));
-        eventually("it is welcomed", PATIENCE, () -> !first.frames.isEmpty());
-        lost = first.frames.get(0).getWelcome().getSession();
         queue = open("queue {}");
         semaphore = open("semaphore { permits: 1 ownership: OWNERSHIP_NONE }");
         call("queue { object: " + queue + " put { values { integer: 1 } values { integer: 2 } } }");

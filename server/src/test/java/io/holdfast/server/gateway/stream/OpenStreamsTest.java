@@ -7,7 +7,6 @@ import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.metrics.LimitMetrics;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class OpenStreamsTest {
     private static final long HELLO = TimeUnit.SECONDS.toNanos(UnopenedStreams.FIRST_MESSAGE_SECONDS);
 
-    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final LimitMeters registry = new LimitMeters();
     private final LeadingGateway leader = new LeadingGateway(Configs.of("streams", Path.of("unused"), 1));
     private final List<FakeClient> clients = new ArrayList<>();
     private UnopenedStreams unopened;
@@ -48,17 +47,6 @@ class OpenStreamsTest {
         return clients.get(client).frames.get(0).getRefused();
     }
 
-    private double refused(String limit) {
-        return registry.get("holdfast.limit.refused")
-                .tag("limit", limit)
-                .counter()
-                .count();
-    }
-
-    private double used(String limit) {
-        return registry.get("holdfast.limit.used").tag("limit", limit).gauge().value();
-    }
-
     @Test
     void stream_aboveTheLimit_isRefused_byName() {
         OpenStreams streams = streams(2, 100);
@@ -72,11 +60,11 @@ class OpenStreamsTest {
         assertThat(refusalOf(2).getDetail())
                 .isEqualTo("This node has reached its limit of 2 open connections (limits.connections). Close unused"
                         + " clients, or raise the limit on all nodes.");
-        assertThat(refused(OpenStreams.NAME)).isEqualTo(1);
+        assertThat(registry.refused(OpenStreams.NAME)).isEqualTo(1);
 
         streams.remove(second);
         streams.remove(second); // the end of a refused stream removes it again
-        assertThat(used(OpenStreams.NAME)).isEqualTo(2);
+        assertThat(registry.used(OpenStreams.NAME)).isEqualTo(2);
     }
 
     @Test
@@ -100,23 +88,23 @@ class OpenStreamsTest {
         OpenStreams streams = streams(100, 2);
         connect(streams, 1);
         SessionStream greeted = connect(streams, 2);
-        streams.greeted(greeted);
+        unopened.remove(greeted);
         connect(streams, 3);
-        assertThat(used(UnopenedStreams.NAME)).isEqualTo(2);
+        assertThat(registry.used(UnopenedStreams.NAME)).isEqualTo(2);
 
         connect(streams, 4);
 
         assertThat(refusalOf(0).getDetail()).contains("limits.unopened-connections");
         assertThat(refusalOf(0).getRetry()).isTrue();
         assertThat(clients.subList(1, 4)).allMatch(client -> client.frames.isEmpty());
-        assertThat(refused(UnopenedStreams.NAME)).isEqualTo(1);
+        assertThat(registry.refused(UnopenedStreams.NAME)).isEqualTo(1);
     }
 
     @Test
     void streamWithoutHello_isEnded_afterFiveSeconds() {
         OpenStreams streams = streams(100, 100);
         SessionStream silent = connect(streams, 0);
-        streams.greeted(connect(streams, 0));
+        unopened.remove(connect(streams, 0));
         connect(streams, 1);
 
         unopened.endSilent(HELLO);

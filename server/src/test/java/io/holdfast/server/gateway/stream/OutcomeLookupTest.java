@@ -35,11 +35,9 @@ class OutcomeLookupTest {
     }
 
     private void send(SessionStream over, Request.Builder... requests) {
-        io.holdfast.protocol.v1.Requests.Builder frame = io.holdfast.protocol.v1.Requests.newBuilder();
-        for (Request.Builder request : requests) {
-            frame.addRequests(request);
-        }
-        leader.callOf(over).onNext(ClientFrame.newBuilder().setRequests(frame).build());
+        ClientFrame.Builder frame = ClientFrame.newBuilder();
+        List.of(requests).forEach(frame.getRequestsBuilder()::addRequests);
+        leader.callOf(over).onNext(frame.build());
     }
 
     private static Request.Builder command(Command command) {

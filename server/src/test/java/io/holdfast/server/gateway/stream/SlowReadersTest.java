@@ -61,22 +61,6 @@ class SlowReadersTest {
         return (long) leader.metrics.get("holdfast.unsent.bytes").gauge().value();
     }
 
-    private long used(String limit) {
-        return (long) leader.metrics
-                .get("holdfast.limit.used")
-                .tag("limit", limit)
-                .gauge()
-                .value();
-    }
-
-    private double refused(String limit) {
-        return leader.metrics
-                .get("holdfast.limit.refused")
-                .tag("limit", limit)
-                .counter()
-                .count();
-    }
-
     private double ended() {
         return leader.metrics.get("holdfast.streams.slow").counter().count();
     }
@@ -137,7 +121,7 @@ class SlowReadersTest {
         assertThat(gateway.streams().connections()).isZero();
         assertThat(unsent()).isZero();
         assertThat(ended()).isEqualTo(1);
-        assertThat(refused("unsent-bytes-per-stream")).isEqualTo(1);
+        assertThat(leader.metrics.refused("unsent-bytes-per-stream")).isEqualTo(1);
     }
 
     @Test
@@ -161,9 +145,11 @@ class SlowReadersTest {
             answer(of, count);
         }
         assertThat(unsent()).isBetween(15L * MIB, 16L * MIB);
-        assertThat(used("limits.unsent-bytes")).isEqualTo(unsent());
-        assertThat(used("unsent-bytes-per-stream")).as("the most of one stream").isBetween(5L * MIB, 5L * MIB + 1_000);
-        assertThat(refused("limits.unsent-bytes")).isEqualTo(1);
+        assertThat((long) leader.metrics.used("limits.unsent-bytes")).isEqualTo(unsent());
+        assertThat((long) leader.metrics.used("unsent-bytes-per-stream"))
+                .as("the most of one stream")
+                .isBetween(5L * MIB, 5L * MIB + 1_000);
+        assertThat(leader.metrics.refused("limits.unsent-bytes")).isEqualTo(1);
         assertThat(clients).filteredOn(each -> each.completed).containsExactly(clients.get(4));
         assertThat(clients.get(4).status.getDescription()).contains("limits.unsent-bytes");
         assertThat(client.completed).isFalse();
@@ -182,7 +168,7 @@ class SlowReadersTest {
             answer(of, 4);
         }
 
-        assertThat(refused("limits.unsent-bytes")).isEqualTo(1);
+        assertThat(leader.metrics.refused("limits.unsent-bytes")).isEqualTo(1);
         assertThat(client.completed).isFalse();
     }
 

@@ -10,21 +10,17 @@ import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.Configs;
-import io.holdfast.server.fixture.Securities;
-import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.metrics.LimitMetrics;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class UnopenedStreamsTest {
     private static final long FIRST_MESSAGE = TimeUnit.SECONDS.toNanos(UnopenedStreams.FIRST_MESSAGE_SECONDS);
 
-    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final LimitMeters registry = new LimitMeters();
     private final UnopenedStreams streams = new UnopenedStreams(2, new LimitMetrics(registry));
 
     /** Stream that stores the reasons for its end. */
@@ -42,24 +38,13 @@ class UnopenedStreamsTest {
         }
     }
 
-    private double refused() {
-        return registry.get("holdfast.limit.refused")
-                .tag("limit", UnopenedStreams.NAME)
-                .counter()
-                .count();
-    }
-
-    private double used() {
-        return registry.get("holdfast.limit.used").gauge().value();
-    }
-
     @Test
     void streamAboveTheLimit_endsTheOldest_ofThoseWithoutAMessage() {
         Silent opened = new Silent(0);
         Silent oldest = new Silent(0);
         streams.remove(opened);
         Silent second = new Silent(0);
-        assertThat(used()).isEqualTo(2);
+        assertThat(registry.used(UnopenedStreams.NAME)).isEqualTo(2);
         assertThat(oldest.details).isEmpty();
 
         Silent third = new Silent(0);
@@ -71,8 +56,8 @@ class UnopenedStreamsTest {
         assertThat(opened.details).isEmpty();
         assertThat(second.details).isEmpty();
         assertThat(third.details).isEmpty();
-        assertThat(used()).isEqualTo(2);
-        assertThat(refused()).isEqualTo(1);
+        assertThat(registry.used(UnopenedStreams.NAME)).isEqualTo(2);
+        assertThat(registry.refused(UnopenedStreams.NAME)).isEqualTo(1);
     }
 
     @Test
@@ -83,7 +68,7 @@ class UnopenedStreamsTest {
         }
 
         assertThat(ended).containsExactly("first", "second");
-        assertThat(used()).isEqualTo(2);
+        assertThat(registry.used(UnopenedStreams.NAME)).isEqualTo(2);
     }
 
     @Test
@@ -98,38 +83,35 @@ class UnopenedStreamsTest {
         streams.endSilent(FIRST_MESSAGE + 1);
         assertThat(first.details).singleElement().asString().startsWith("No message arrived within 5 s");
         assertThat(second.details).isEmpty();
-        assertThat(refused()).isEqualTo(1);
+        assertThat(registry.refused(UnopenedStreams.NAME)).isEqualTo(1);
     }
 
     @Test
     void sessionStreams_andKeepAliveStreams_countTogether() {
-        try (Gateway gateway = new Gateway(
-                Configs.of("unopened", Path.of("unused"), 1)
-                        .counts(new NodeConfig.Counts(10, 10, 2, 1, 1))
-                        .node("n1"),
-                new EmptyDirectory(),
-                new GatewayMetrics(registry),
-                Optional::empty,
-                Securities.standalone())) {
+        try (LeadingGateway leader = new LeadingGateway(
+                Configs.of("unopened", Path.of("unused"), 1).counts(new NodeConfig.Counts(10, 10, 2, 1, 1)))) {
+            SessionService service = leader.gateway.service();
             FakeTransport<KeepAliveAnswer> keepAlive = new FakeTransport<>();
-            gateway.service().keepAlive(keepAlive);
+            service.keepAlive(keepAlive);
             FakeClient client = new FakeClient();
-            gateway.service().connect(client);
+            service.connect(client);
             FakeTransport<KeepAliveAnswer> third = new FakeTransport<>();
-            StreamObserver<SessionKeepAlive> thirdStream = gateway.service().keepAlive(third);
+            StreamObserver<SessionKeepAlive> thirdStream = service.keepAlive(third);
 
             assertThat(keepAlive.status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
             assertThat(keepAlive.status.getDescription()).contains(UnopenedStreams.NAME);
             assertThat(client.frames).isEmpty();
 
-            gateway.service().keepAlive(new FakeTransport<>());
+            service.keepAlive(new FakeTransport<>());
             assertThat(client.frames).singleElement().matches(ServerFrame::hasRefused);
             assertThat(client.frames.get(0).getRefused().getRetry()).isTrue();
             assertThat(client.frames.get(0).getRefused().getDetail()).contains(UnopenedStreams.NAME);
 
             thirdStream.onCompleted();
-            gateway.service().connect(new FakeClient());
-            assertThat(refused()).as("one has ended by itself").isEqualTo(2);
+            service.connect(new FakeClient());
+            assertThat(leader.metrics.refused(UnopenedStreams.NAME))
+                    .as("one has ended by itself")
+                    .isEqualTo(2);
             assertThat(third.status).isEqualTo(Status.OK);
         }
     }
