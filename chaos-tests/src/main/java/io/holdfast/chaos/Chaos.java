@@ -4,30 +4,25 @@ package io.holdfast.chaos;
 import io.holdfast.chaos.checker.Checker;
 import io.holdfast.chaos.checker.Verdict;
 import io.holdfast.chaos.cluster.ClusterFaultException;
-import io.holdfast.chaos.cluster.PowerLoss;
 import io.holdfast.chaos.fault.Fault;
 import io.holdfast.chaos.gate.RedGate;
+import io.holdfast.chaos.heap.HeapDriver;
 import io.holdfast.chaos.heap.HeapLoad;
-import io.holdfast.chaos.heap.HeapRun;
 import io.holdfast.chaos.heap.load.Manner;
 import io.holdfast.chaos.part.Part;
 import io.holdfast.chaos.part.Parts;
-import io.holdfast.chaos.pauses.PauseRun;
-import io.holdfast.chaos.power.PowerLossRun;
 import io.holdfast.chaos.report.RunResult;
 import io.holdfast.chaos.run.ChaosRun;
 import io.holdfast.chaos.run.Preset;
-import io.holdfast.chaos.stale.RoundBug;
-import io.holdfast.chaos.stale.StaleReadRun;
-import io.holdfast.chaos.tries.TryRun;
+import io.holdfast.chaos.run.Scenario;
+import io.holdfast.chaos.scenario.RoundBug;
+import io.holdfast.chaos.scenario.Scenarios;
 import io.holdfast.chaos.workload.Workload;
 import io.holdfast.client.errors.HoldfastException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +87,11 @@ public final class Chaos implements Callable<Integer> {
             list();
             return 0;
         }
-        RunResult result = new ChaosRun(options.plan(common.seed), common.reports, System.out).run();
+        return run(Scenario.of(options.plan(common.seed)), common);
+    }
+
+    private static int run(Scenario scenario, CommonOptions common) throws IOException, InterruptedException {
+        RunResult result = new ChaosRun(scenario, common.reports, System.out).run();
         System.out.println("\n" + result);
         return result.verdict().exitCode();
     }
@@ -113,21 +112,18 @@ public final class Chaos implements Callable<Integer> {
     @Command(
             description = "Simulates a power loss of all nodes under load: their disks lose any subset of the "
                     + "unsynced pages. The cluster must serve again, without losing an acknowledged write. "
-                    + "Then the run damages synced pages, and the nodes must refuse to start. Needs a C " + "compiler.",
+                    + "The run also damages synced pages, and the nodes must refuse to start. Needs a C compiler.",
             mixinStandardHelpOptions = true)
     int power(
-            @Option(names = "--seed", description = "Seed of the faults. Default: random.") @Nullable Long seed,
+            @Mixin CommonOptions common,
             @Option(
                             names = "--losses",
                             defaultValue = "10",
                             description = "Number of faults. Default: ${DEFAULT-VALUE}.")
                     int losses)
-            throws IOException {
+            throws IOException, InterruptedException {
         requireAtLeast(1, "--losses", losses);
-        PowerLoss power = PowerLoss.prepare(Files.createTempDirectory("holdfast-power-"));
-        PowerLossRun.Result result = new PowerLossRun(announced(seed), losses, losses, power).run();
-        System.out.println(result);
-        return judged(result.violations());
+        return run(Scenarios.power(common.seed, losses), common);
     }
 
     @Command(
@@ -135,6 +131,7 @@ public final class Chaos implements Callable<Integer> {
                     + "must hold it again within a second of the end of the pause.",
             mixinStandardHelpOptions = true)
     int pauses(
+            @Mixin CommonOptions common,
             @Option(
                             names = "--tries",
                             defaultValue = "10",
@@ -145,13 +142,12 @@ public final class Chaos implements Callable<Integer> {
                             defaultValue = "15",
                             description = "Duration of each pause. The client's TTL is 10. Default: ${DEFAULT-VALUE}.")
                     int seconds)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         requireAtLeast(1, "--tries", tries);
-        PauseRun run = new PauseRun(tries, Duration.ofSeconds(10), Duration.ofSeconds(seconds));
-        return judged(run.run().stream()
-                .filter(each -> each.locked() > 1_000)
-                .map(each -> "too late: " + each)
-                .toList());
+        return run(
+                Scenarios.pauses(
+                        common.seed, tries, Duration.ofSeconds(10), Duration.ofSeconds(seconds), Duration.ofSeconds(1)),
+                common);
     }
 
     @Command(
@@ -160,26 +156,15 @@ public final class Chaos implements Callable<Integer> {
                     + "their results.",
             mixinStandardHelpOptions = true)
     int tries(
-            @Option(names = "--seed", description = "Seed of the calls and the faults. Default: random.") @Nullable
-                    Long seed,
+            @Mixin CommonOptions common,
             @Option(
                             names = "--freezes",
                             defaultValue = "20",
                             description = "Number of faults. Default: ${DEFAULT-VALUE}.")
-                    int freezes) {
+                    int freezes)
+            throws IOException, InterruptedException {
         requireAtLeast(1, "--freezes", freezes);
-        TryRun.Result result = new TryRun(announced(seed), freezes).run();
-        System.out.println(result);
-        if (!result.violations().isEmpty()) {
-            return judged(result.violations());
-        }
-        if (result.leaderChanges() == 0 || result.control().isEmpty()) {
-            System.err.println("The run proves nothing: " + result.leaderChanges() + " leader changes, and the control "
-                    + (result.control().isEmpty() ? "was not detected" : "was detected") + ". Use more --freezes.");
-            return Verdict.UNKNOWN.exitCode();
-        }
-        result.unknown().forEach(System.err::println);
-        return (result.unknown().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN).exitCode();
+        return run(Scenarios.tries(common.seed, freezes), common);
     }
 
     @Command(
@@ -193,8 +178,7 @@ public final class Chaos implements Callable<Integer> {
             },
             mixinStandardHelpOptions = true)
     int heap(
-            @Option(names = "--seed", description = "Seed of the clients and the faults. Default: random.") @Nullable
-                    Long seed,
+            @Mixin CommonOptions common,
             @Option(
                             names = "--minutes",
                             defaultValue = "30",
@@ -215,11 +199,15 @@ public final class Chaos implements Callable<Integer> {
                     @Nullable
                     Manner manner,
             @Option(names = "--xmx", defaultValue = "512m", description = "Heap of a node. Default: ${DEFAULT-VALUE}.")
-                    String xmx) {
+                    String xmx)
+            throws IOException, InterruptedException {
         requireAtLeast(1, "--minutes", minutes);
         requireAtLeast(manner == null ? 10 : 1, "--clients", clients);
         HeapLoad load = manner == null ? HeapLoad.mixed(clients) : HeapLoad.of(manner, clients);
-        return judged(new HeapRun(announced(seed), Duration.ofMinutes(minutes), load, xmx).run());
+        HeapDriver driver = new HeapDriver(Duration.ofMinutes(minutes), load, Optional.empty());
+        String chosen =
+                "--minutes " + minutes + " --clients " + clients + (manner == null ? "" : " --manner " + manner);
+        return run(Scenarios.heap(common.seed, driver, xmx, chosen), common);
     }
 
     @Command(
@@ -227,27 +215,15 @@ public final class Chaos implements Callable<Integer> {
                     + "No read may be stale. Then plants bugs in the reads, which the tries must detect.",
             mixinStandardHelpOptions = true)
     int stale(
+            @Mixin CommonOptions common,
             @Option(
                             names = "--tries",
                             defaultValue = "100",
                             description = "Number of faults. Default: ${DEFAULT-VALUE}.")
                     int tries)
-            throws IOException {
+            throws IOException, InterruptedException {
         requireAtLeast(2, "--tries", tries);
-        StaleReadRun.Result result = StaleReadRun.run(tries, Optional.empty());
-        System.out.println(result);
-        if (!result.violations().isEmpty()) {
-            return judged(result.violations());
-        }
-        for (RoundBug bug : RoundBug.values()) {
-            StaleReadRun.Result planted = StaleReadRun.run(tries, Optional.of(bug));
-            System.out.println("with the bug " + bug + ": " + planted);
-            if (planted.violations().isEmpty()) {
-                System.err.println("The run proves nothing: it has missed this bug. Use more --tries.");
-                return Verdict.UNKNOWN.exitCode();
-            }
-        }
-        return Verdict.VALID.exitCode();
+        return run(Scenarios.stale(common.seed, tries, List.of(RoundBug.values())), common);
     }
 
     private void requireAtLeast(int least, String option, int number) {
@@ -256,18 +232,5 @@ public final class Chaos implements Callable<Integer> {
                     spec.commandLine(),
                     option + " must be at least " + least + ", or the run proves nothing; it is " + number + ".");
         }
-    }
-
-    /** Prints the violations, and returns the exit code: 0 if there are none. */
-    private static int judged(List<String> violations) {
-        violations.forEach(System.err::println);
-        return violations.isEmpty() ? 0 : 1;
-    }
-
-    /** Returns the given seed or a random one, and prints it so that the run can be repeated. */
-    private static long announced(@Nullable Long given) {
-        long seed = given != null ? given : new Random().nextLong(1_000_000);
-        System.out.println("--seed " + seed);
-        return seed;
     }
 }

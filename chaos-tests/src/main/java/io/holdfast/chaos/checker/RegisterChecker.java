@@ -17,7 +17,7 @@ final class RegisterChecker implements Checker {
 
     @Override
     public void check(History history, Findings findings) {
-        for (List<Operation> register : history.objects("value", "dict", "namespace", "array")) {
+        for (List<Operation> register : history.objects("value", "dict", "namespace", "array", "bulk")) {
             LinearizationSearch.check(
                     Select.possible(register, "read", "write", "cas", "add"), RegisterChecker::apply, findings);
         }

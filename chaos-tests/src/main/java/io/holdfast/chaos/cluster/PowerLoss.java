@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * PowerLoss power = PowerLoss.prepare(folder);
  * ProcessCluster cluster = ProcessCluster.start(power.watching(ClusterPlan.of(3)));
  * cluster.kill9All();
- * power.strike(cluster, random);
+ * power.strike(cluster, cluster.nodes(), random);
  * cluster.restartAll();
  * }</pre>
  */
@@ -95,11 +95,6 @@ public final class PowerLoss {
     /** Deletes the journals of a node whose data was deleted, because new files may get the same inodes. */
     public static void forget(MemberConfig member) throws IOException {
         FileTrees.delete(journal(member));
-    }
-
-    /** Removes a random subset of the nodes' unsynced data. No node may run. */
-    public Losses strike(ProcessCluster cluster, Random random) {
-        return strike(cluster, cluster.nodes(), random);
     }
 
     /** Removes a random subset of the unsynced data of these nodes, which must be down. */

@@ -9,6 +9,10 @@ import io.holdfast.chaos.cluster.Program;
 import io.holdfast.chaos.heap.load.BystanderProgram;
 import io.holdfast.chaos.heap.load.LoadProgram;
 import io.holdfast.chaos.heap.load.Manner;
+import io.holdfast.chaos.history.HistoryRecord;
+import io.holdfast.chaos.history.RecordType;
+import io.holdfast.chaos.history.Recorder;
+import io.holdfast.chaos.history.RunKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs the client processes of a run, and injects their faults by the seed. */
@@ -51,6 +56,7 @@ final class Fleet {
 
     private final ProcessCluster cluster;
     private final Random random;
+    private final Recorder recorder;
     private final List<Member> running = new ArrayList<>();
     private final List<ClientProcess> all = new ArrayList<>();
     private final ClientProcess bystanders;
@@ -59,9 +65,10 @@ final class Fleet {
     private int hoardersKilled;
 
     /** Starts the bystanders, and waits until they hold their locks. */
-    Fleet(ProcessCluster cluster, Random random) {
+    Fleet(ProcessCluster cluster, Random random, Recorder recorder) {
         this.cluster = cluster;
         this.random = random;
+        this.recorder = recorder;
         this.bystanders = ClientProcess.start(
                 cluster, "bystanders", Program.of(BystanderProgram.class, List.of(Integer.toString(BYSTANDERS))));
         bystanders.await("ready", PATIENCE);
@@ -106,7 +113,7 @@ final class Fleet {
             hoardersKilled += victim.clients();
         }
         running.remove(victim);
-        victim.process().kill9();
+        inject("kill-client", victim, ClientProcess::kill9);
         kills++;
         start(manner, victim.clients());
     }
@@ -115,11 +122,19 @@ final class Fleet {
     void freeze(Manner manner) {
         Member victim = any(manner);
         int before = victim.process().events().size();
-        victim.process().stop();
-        Await.pause(FREEZE_MILLIS);
-        victim.process().cont();
+        inject("pause-client", victim, process -> {
+            process.stop();
+            Await.pause(FREEZE_MILLIS);
+            process.cont();
+        });
         freezes++;
         Await.answer(PATIENCE, () -> lostSince(victim, before), () -> "a frozen client has not lost its session");
+    }
+
+    private void inject(String name, Member victim, Consumer<ClientProcess> fault) {
+        HistoryRecord invocation = recorder.invoke(RunKeys.FAULT, name, List.of(0L));
+        fault.accept(victim.process());
+        recorder.complete(invocation, RecordType.OK, List.of(), victim.process().name());
     }
 
     private Optional<ClientProcess.Event> ready(ClientProcess process) {

@@ -1,47 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap;
 
+import java.io.PrintStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The figures of a run. */
-record HeapReport(
-        long seed, long millis, Fleet fleet, Monitor monitor, int collections, long replayMillis, String hash) {
+record HeapReport(long millis, Fleet fleet, Monitor monitor, int collections) {
 
-    void print() {
-        Map<String, Fleet.Count> operations = fleet.operations();
-        System.out.println("operation                            done   refused");
-        operations.forEach((name, count) -> System.out.printf("%-30s %10d %9d%n", name, count.done(), count.refused()));
-        long done = operations.values().stream().mapToLong(Fleet.Count::done).sum();
+    List<String> figures() {
+        long done = fleet.operations().values().stream()
+                .mapToLong(Fleet.Count::done)
+                .sum();
         List<Long> times = fleet.bystanderTimes();
-        System.out.printf("seed                                %d%n", seed);
-        System.out.printf("load                                %d s%n", millis / 1000);
-        System.out.printf(
-                "operations                          %d, %d a second%n", done, done * 1000 / Math.max(1, millis));
-        System.out.printf(
-                "clients                             %d processes killed, %d frozen%n", fleet.kills(), fleet.freezes());
-        System.out.printf("collections of garbage              %d%n", collections);
-        System.out.printf(
-                "bystanders                          %d operations, p50 %.1f ms, p99 %.1f ms, longest %.1f ms%n",
-                times.get(0), times.get(1) / 1e3, times.get(2) / 1e3, times.get(3) / 1e3);
-        System.out.printf(
-                "longest time without applied entry  %d ms%n",
-                monitor.longestGap().millis());
-        System.out.printf("store on disk, at most              %d MiB%n", monitor.mostStoreBytes() >> 20);
-        System.out.printf("heap after collections, at most     %d MiB%n", monitor.mostHeap() >> 20);
-        printHeapRows();
-        if (replayMillis > 0) {
-            System.out.printf("all nodes killed; ready again after %d ms%n", replayMillis);
-            System.out.printf("hash of all nodes after that        %s%n", hash.replace('\n', ' '));
-        }
+        return List.of(
+                String.format(
+                        Locale.ROOT,
+                        "Load: %,d operations in %d s, %,d a second. Client processes: %d killed, %d frozen.",
+                        done,
+                        millis / 1000,
+                        done * 1000 / Math.max(1, millis),
+                        fleet.kills(),
+                        fleet.freezes()),
+                String.format(
+                        Locale.ROOT,
+                        "Bystanders: %,d operations, p50 %.1f ms, p99 %.1f ms, longest %.1f ms.",
+                        times.get(0),
+                        times.get(1) / 1e3,
+                        times.get(2) / 1e3,
+                        times.get(3) / 1e3),
+                "Longest time without an applied entry: " + monitor.longestGap().millis() + " ms.",
+                "Store on disk: at most " + (monitor.mostStoreBytes() >> 20) + " MiB. Heap after collections: at most "
+                        + (monitor.mostHeap() >> 20) + " MiB. Collections of unreferenced objects: " + collections
+                        + ".");
     }
 
-    private void printHeapRows() {
+    /** Prints the counts of the operations, and the heaps over time. */
+    void printTables(PrintStream out) {
+        out.println("operation                            done   refused");
+        fleet.operations()
+                .forEach((name, count) -> out.printf("%-30s %10d %9d%n", name, count.done(), count.refused()));
         Map<String, List<Long>> rows = monitor.heapRows();
-        System.out.println("time   heap after collections, MiB: " + String.join(", ", rows.keySet()));
+        out.println("time   heap after collections, MiB: " + String.join(", ", rows.keySet()));
         for (int i = 0; i < 10; i++) {
             int row = i;
-            System.out.printf(
+            out.printf(
                     "%3d %%  %s%n",
                     row * 10,
                     rows.values().stream()

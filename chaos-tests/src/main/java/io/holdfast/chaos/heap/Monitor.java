@@ -121,7 +121,7 @@ final class Monitor implements AutoCloseable {
                     limits.add(member.name(), metrics);
                 }
             } catch (IOException e) {
-                // HeapRun finds the cause, as for the status.
+                // The run finds the cause, as for the status.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt(); // the sampler is being stopped
                 return;
@@ -129,7 +129,7 @@ final class Monitor implements AutoCloseable {
         }
     }
 
-    /** Returns the status of a node; empty if it did not answer. {@link HeapRun} finds the reason. */
+    /** Returns the status of a node; empty if it did not answer. The run finds the reason. */
     private Optional<NodeStatus> status(String node) {
         try {
             return Optional.of(

@@ -37,5 +37,8 @@ public final class RunKeys {
     /** Note of a behaviour that the documentation does not allow, such as an unexpected exception. */
     public static final String ERROR = "run/error";
 
+    /** Note that a node or a client exceeded a bound of the scenario {@code heap}. */
+    public static final String BOUND = "run/bound";
+
     private RunKeys() {}
 }

@@ -21,8 +21,11 @@ import java.util.stream.Collectors;
  */
 record FaultGap(Operation fault, long longestMillis, long resumedMillis) {
 
-    /** Returns the gaps of all faults, in order. */
+    /** Returns the gaps of all faults, in order; none if the clients of the run record no calls. */
     static List<FaultGap> all(History history) {
+        if (history.calls().isEmpty()) {
+            return List.of();
+        }
         NavigableSet<Long> acknowledged = history.calls().stream()
                 .filter(Operation::isOk)
                 .map(Operation::end)

@@ -4,7 +4,6 @@ package io.holdfast.chaos.report;
 import io.holdfast.chaos.checker.Findings;
 import io.holdfast.chaos.checker.Verdict;
 import io.holdfast.chaos.history.Operation;
-import io.holdfast.chaos.history.RunKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +77,8 @@ public final class HtmlReport {
     }
 
     private void faults() {
-        if (result.history().of(RunKeys.FAULT).isEmpty()) {
+        List<FaultGap> gaps = FaultGap.all(result.history());
+        if (gaps.isEmpty()) {
             return;
         }
         page.add("<h2>Faults</h2><p class='hint'>The gap is the longest time without an "
@@ -86,7 +86,7 @@ public final class HtmlReport {
                 + " the next acknowledgement.</p>");
         page.add("<table><tr><th>Fault<th class='n'>At, s<th class='n'>For, s<th>Evidence<th "
                 + "class='n'>Gap, ms<th class='n'>Resumed, ms");
-        for (FaultGap gap : FaultGap.all(result.history())) {
+        for (FaultGap gap : gaps) {
             Operation fault = gap.fault();
             page.add(
                     "<tr><td>%s<td class='n'>%.1f<td class='n'>%.1f<td>%s%s<td class='n'>%,d<td class='n'>%,d",

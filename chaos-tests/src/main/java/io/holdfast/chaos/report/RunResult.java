@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Result of a run.
@@ -30,6 +31,16 @@ public record RunResult(Path folder, String command, History history, List<Findi
                 .sorted(Comparator.comparing(Findings::verdict).reversed())
                 .toList();
         remarks = List.copyOf(remarks);
+    }
+
+    /** Returns this result with the findings of a further rule. */
+    public RunResult with(Findings more) {
+        return new RunResult(
+                folder,
+                command,
+                history,
+                Stream.concat(findings.stream(), Stream.of(more)).toList(),
+                remarks);
     }
 
     /** Returns the worst verdict of all rules. */

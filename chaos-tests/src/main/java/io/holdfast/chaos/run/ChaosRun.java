@@ -8,13 +8,11 @@ import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.ClusterFaultException;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.cluster.Program;
-import io.holdfast.chaos.fault.Fault;
 import io.holdfast.chaos.history.History;
 import io.holdfast.chaos.history.HistoryFile;
 import io.holdfast.chaos.history.HistoryReader;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
-import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.report.HtmlReport;
 import io.holdfast.chaos.report.JUnitReport;
 import io.holdfast.chaos.report.RunResult;
@@ -57,6 +55,10 @@ public final class ChaosRun {
     /** Duration of a round without any fault. */
     private static final Duration CALM_ROUND = Duration.ofSeconds(10);
 
+    /** Number of faults up to which a run continues while a rule of its scenario is undecided. */
+    private static final int MOST_STEPS_TO_DECIDE = 20;
+
+    private final Scenario scenario;
     private final RunPlan plan;
     private final Path folder;
     private final Path historyFolder;
@@ -77,11 +79,16 @@ public final class ChaosRun {
      */
     public record PlantedBug(Path classes, String rule, String command) {}
 
-    /** @param reports the folder in which the run creates its own folder */
     public ChaosRun(RunPlan plan, Path reports, PrintStream out) throws IOException {
+        this(Scenario.of(plan), reports, out);
+    }
+
+    /** @param reports the folder in which the run creates its own folder */
+    public ChaosRun(Scenario scenario, Path reports, PrintStream out) throws IOException {
         String time =
                 DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").format(LocalDateTime.now(ZoneId.systemDefault()));
-        this.plan = plan;
+        this.scenario = scenario;
+        this.plan = scenario.plan();
         this.folder = Files.createDirectories(reports.toAbsolutePath().resolve(time + "-seed-" + plan.seed()));
         this.historyFolder = folder.resolve("history");
         this.out = out;
@@ -95,8 +102,18 @@ public final class ChaosRun {
 
     /** Executes the run, once. No process of the run remains afterwards. */
     public RunResult run() throws IOException, InterruptedException {
-        Set<Capability> needed = plan.faults().stream()
-                .map(name -> Parts.named(Fault.class, name).needs())
+        RunResult result = execute();
+        if (bug.isEmpty() && result.verdict() == Verdict.VALID) {
+            result = result.with(Controls.run(scenario, folder, out));
+        }
+        HtmlReport.write(result);
+        JUnitReport.write(result);
+        return result;
+    }
+
+    private RunResult execute() throws IOException, InterruptedException {
+        Set<Capability> needed = scenario.faultNames().stream()
+                .map(name -> scenario.fault(name).needs())
                 .collect(Collectors.toSet());
         try (HistoryFile file = new HistoryFile(historyFolder, "run");
                 Equipment equipment = new Equipment(plan.against().isPresent() ? Set.of() : needed, plan.nodes())) {
@@ -105,7 +122,8 @@ public final class ChaosRun {
             Optional<Nodes> nodes = plan.against().isPresent()
                     ? Optional.empty()
                     : Optional.of(new Nodes(
-                            equipment.start(plan.nodes(), bug.map(PlantedBug::classes), plan.isSecure()),
+                            equipment.start(
+                                    plan.nodes(), scenario.cluster(), bug.map(PlantedBug::classes), plan.isSecure()),
                             equipment.network(),
                             recorder));
             try {
@@ -120,8 +138,8 @@ public final class ChaosRun {
     private List<String> availableFaults(Equipment equipment) {
         List<String> available = new ArrayList<>();
         Map<String, List<String>> leftOut = new TreeMap<>();
-        for (String name : plan.faults()) {
-            Capability needs = Parts.named(Fault.class, name).needs();
+        for (String name : scenario.faultNames()) {
+            Capability needs = scenario.fault(name).needs();
             Optional<String> reason = plan.against().isPresent() && needs != Capability.CLIENTS
                     ? Optional.of("needs a cluster that the run starts itself")
                     : equipment.whyMissing(needs);
@@ -131,6 +149,9 @@ public final class ChaosRun {
         }
         leftOut.forEach(
                 (reason, names) -> remarks.add("Left out: " + String.join(", ", names) + ". Each " + reason + "."));
+        if (scenario.command().isPresent() && !leftOut.isEmpty()) {
+            throw new ClusterFaultException("The scenario needs all its faults. " + String.join(" ", remarks));
+        }
         out.println("Seed " + plan.seed() + ", workloads: " + plan.workloads().size() + ", faults: " + available.size()
                 + ". Starting.");
         remarks.forEach(out::println);
@@ -143,19 +164,19 @@ public final class ChaosRun {
                 plan.against().orElseGet(() -> nodes.orElseThrow().cluster().addresses());
         IntFunction<Program> programs =
                 number -> WorkloadProgram.of(historyFolder, prefix, number, plan.seed(), plan.workloads());
-        try (Clients clients =
-                new Clients(addresses, Files.createDirectories(folder.resolve("logs")), programs, recorder)) {
+        Path logs = Files.createDirectories(folder.resolve("logs"));
+        try (Clients clients = new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, recorder)) {
             Testbed bed = new Testbed(nodes, clients, equipment, recorder, prefix, new Random(plan.seed()));
             if (nodes.isEmpty()) {
                 bed.connect().close(); // a wrong address is not a violation
             }
             try {
-                clients.start();
-                if (injectFaults(bed, faults)) {
-                    clients.finish();
+                if (scenario.driver().isPresent()) {
+                    remarks.addAll(scenario.driver().get().drive(bed, out));
                     incomplete = "";
+                } else {
+                    followPlan(bed, faults);
                 }
-                nodes.ifPresent(Nodes::recordHashes);
             } catch (ClusterFaultException | CommandFailedException | ClusterUnavailableException e) {
                 recorder.note(RunKeys.STALL, "stall", String.valueOf(e.getMessage()));
                 recorder.note(RunKeys.STALL, "diagnosis", HangDiagnosis.collect(bed, history()));
@@ -167,9 +188,20 @@ public final class ChaosRun {
         }
     }
 
+    private void followPlan(Testbed bed, List<String> faults)
+            throws IOException, ExecutionException, InterruptedException {
+        bed.clients().start();
+        if (injectFaults(bed, faults)) {
+            bed.clients().finish();
+            incomplete = "";
+        }
+        bed.ownNodes().ifPresent(Nodes::recordHashes);
+    }
+
     /** Returns false if the history already has the violation that ends the run. */
-    private boolean injectFaults(Testbed bed, List<String> faults) throws ExecutionException, InterruptedException {
-        Nemesis nemesis = new Nemesis(bed, out);
+    private boolean injectFaults(Testbed bed, List<String> faults)
+            throws IOException, ExecutionException, InterruptedException {
+        Nemesis nemesis = new Nemesis(bed, scenario::fault, out);
         Schedule schedule = new Schedule(faults, plan.seed());
         try (Progress progress = new Progress(historyFolder, bed.clients(), nemesis, out)) {
             for (int steps = 0; !isOver(progress, steps, faults.size()); steps++) {
@@ -190,23 +222,29 @@ public final class ChaosRun {
                 .anyMatch(rule -> bug.isEmpty() || bug.get().rule().equals(rule));
     }
 
-    private boolean isOver(Progress progress, int steps, int faults) {
+    private boolean isOver(Progress progress, int steps, int faults) throws IOException {
         if (isDecided(progress)) {
             return true;
         }
         boolean countsRounds = plan.duration().isEmpty() && faults > 0;
         return countsRounds
-                ? steps >= plan.rounds() * faults
+                ? steps >= plan.rounds() * faults && (steps >= MOST_STEPS_TO_DECIDE || !hasUndecidedRule())
                 : progress.elapsed().compareTo(plan.duration().orElse(CALM_ROUND.multipliedBy(plan.rounds()))) >= 0;
+    }
+
+    private boolean hasUndecidedRule() throws IOException {
+        return !scenario.rules().isEmpty()
+                && scenario.check(history()).stream().anyMatch(each -> each.verdict() == Verdict.UNKNOWN);
     }
 
     private RunResult judge(Optional<Nodes> nodes, List<String> faults) throws IOException {
         History history = history();
         List<Findings> findings = new ArrayList<>(Findings.ofAll(history));
+        findings.addAll(scenario.check(history));
         boolean isViolated = findings.stream().anyMatch(each -> each.verdict() == Verdict.VIOLATION);
         if (!isViolated) {
-            Findings evidence =
-                    RunEvidence.of(history, plan.workloads(), !plan.faults().isEmpty());
+            Findings evidence = RunEvidence.of(
+                    history, plan.workloads(), !scenario.faultNames().isEmpty());
             Optional.of(incomplete).filter(reason -> !reason.isEmpty()).ifPresent(evidence::unknown);
             findings.add(evidence);
         }
@@ -222,20 +260,10 @@ public final class ChaosRun {
         } else if (keepsState || !deleteObjects()) {
             remarks.add("The objects of the run remain in the cluster. Their names begin with " + prefix + ".");
         }
-        RunPlan replay = new RunPlan(
-                plan.workloads(),
-                faults,
-                plan.seed(),
-                plan.nodes(),
-                plan.rounds(),
-                plan.duration(),
-                plan.against(),
-                plan.isSecure());
-        RunResult result = new RunResult(
-                folder, bug.map(PlantedBug::command).orElse(replay.command()), history, findings, remarks);
-        HtmlReport.write(result);
-        JUnitReport.write(result);
-        return result;
+        String command = bug.map(PlantedBug::command)
+                .or(scenario::command)
+                .orElseGet(() -> plan.withFaults(faults).command());
+        return new RunResult(folder, command, history, findings, remarks);
     }
 
     private void keepLogs(ProcessCluster cluster, boolean withData) throws IOException {

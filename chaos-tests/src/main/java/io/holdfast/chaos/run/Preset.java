@@ -3,13 +3,14 @@ package io.holdfast.chaos.run;
 
 import io.holdfast.chaos.fault.Fault;
 import io.holdfast.chaos.part.Parts;
+import io.holdfast.chaos.workload.ScenarioWorkload;
 import io.holdfast.chaos.workload.Workload;
 import java.util.List;
 import java.util.Locale;
 
 /** Named selection of workloads and faults. */
 public enum Preset {
-    /** Every workload and every fault. */
+    /** Every workload and every fault, except those of scenarios. */
     ALL("", ""),
     /** One fault of each family, for a run of about a minute. */
     SMOKE("", "kill-leader isolate-leader kill-client power-loss-all"),
@@ -31,7 +32,12 @@ public enum Preset {
     }
 
     public List<String> workloads() {
-        return workloads.isEmpty() ? Parts.names(Workload.class) : List.of(workloads.split(" "));
+        return workloads.isEmpty()
+                ? Parts.all(Workload.class).stream()
+                        .filter(workload -> !(workload instanceof ScenarioWorkload))
+                        .map(Workload::name)
+                        .toList()
+                : List.of(workloads.split(" "));
     }
 
     public List<String> faults() {

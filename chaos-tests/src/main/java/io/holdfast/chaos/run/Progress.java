@@ -41,7 +41,7 @@ final class Progress implements AutoCloseable {
                 "%5d s %,10d calls   slowest wait %4.1f s   violations: %s   %s%n",
                 elapsed().toSeconds(),
                 clients.acknowledged(),
-                (System.nanoTime() - clients.oldestOpen()) / 1e9,
+                Math.max(0, System.nanoTime() - clients.oldestOpen()) / 1e9,
                 violated.isEmpty() ? "none" : String.join(", ", violated),
                 nemesis.activity());
     }

@@ -52,6 +52,10 @@ public record RunPlan(
         }
     }
 
+    RunPlan withFaults(List<String> others) {
+        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure);
+    }
+
     /** Returns the command that repeats the run. */
     public String command() {
         return "bin/holdfast chaos --seed " + seed
@@ -59,7 +63,7 @@ public record RunPlan(
                         .orElse(" --rounds " + rounds)
                 + against.map(addresses -> " --against " + addresses).orElse(" --nodes " + nodes)
                 + (isSecure ? " --secure" : "")
-                + (workloads.equals(Parts.names(Workload.class)) ? "" : " --workload " + String.join(",", workloads))
+                + (workloads.equals(Preset.ALL.workloads()) ? "" : " --workload " + String.join(",", workloads))
                 + (faults.equals(Parts.names(Fault.class))
                         ? ""
                         : " --fault " + (faults.isEmpty() ? "none" : String.join(",", faults)));

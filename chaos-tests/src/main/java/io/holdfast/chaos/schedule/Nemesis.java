@@ -7,7 +7,6 @@ import io.holdfast.chaos.fault.Fault;
 import io.holdfast.chaos.history.HistoryRecord;
 import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.RunKeys;
-import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.testbed.Nodes;
 import io.holdfast.chaos.testbed.Testbed;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 
 /** Injects one fault after the other, and records each with its evidence. The name is that of Jepsen. */
 public final class Nemesis {
@@ -26,10 +26,13 @@ public final class Nemesis {
     private static final Duration PATIENCE = Duration.ofMinutes(6);
 
     private final Testbed testbed;
+    private final Function<String, Fault> faults;
     private final PrintStream out;
     private volatile String activity = "no fault";
 
-    public Nemesis(Testbed testbed, PrintStream out) {
+    /** @param faults returns the fault with a name */
+    public Nemesis(Testbed testbed, Function<String, Fault> faults, PrintStream out) {
+        this.faults = faults;
         this.testbed = testbed;
         this.out = out;
     }
@@ -50,9 +53,12 @@ public final class Nemesis {
         boolean isConclusive = false;
         for (int attempt = 0; attempt < ATTEMPTS && !isConclusive; attempt++) {
             Await.pause(step.calmMillis());
-            Fault fault = Parts.named(Fault.class, step.fault());
+            Fault fault = faults.apply(step.fault());
             activity = fault.name();
-            isConclusive = Await.result(PATIENCE, () -> inject(fault, bed), "the fault " + fault.name() + " hangs");
+            isConclusive = Await.result(
+                    PATIENCE.plus(fault.requestedDuration()),
+                    () -> inject(fault, bed),
+                    "the fault " + fault.name() + " hangs");
             activity = "recovery from " + fault.name();
             recover(fault);
             activity = "no fault";

@@ -37,15 +37,23 @@ public final class Clients implements AutoCloseable {
 
     private final String addresses;
     private final Path logs;
+    private final int processes;
     private final IntFunction<Program> programs;
     private final Recorder recorder;
     private final List<ClientProcess> all = new CopyOnWriteArrayList<>();
     private final List<ClientProcess> running = new CopyOnWriteArrayList<>();
 
-    /** @param programs returns the program of the process with a number */
-    public Clients(String addresses, Path logs, IntFunction<Program> programs, Recorder recorder) {
+    /**
+     * Creates clients that do not run yet.
+     *
+     * @param hasWorkloads whether the run needs any process
+     * @param programs returns the program of the process with a number
+     */
+    public Clients(
+            String addresses, Path logs, boolean hasWorkloads, IntFunction<Program> programs, Recorder recorder) {
         this.addresses = addresses;
         this.logs = logs;
+        this.processes = hasWorkloads ? PROCESSES : 0;
         this.programs = programs;
         this.recorder = recorder;
     }
@@ -57,7 +65,7 @@ public final class Clients implements AutoCloseable {
 
     /** Starts the missing processes, and waits until each has an acknowledged call. */
     public void start() {
-        while (running.size() < PROCESSES) {
+        while (running.size() < processes) {
             add(addresses);
         }
         Await.until(
@@ -158,6 +166,9 @@ public final class Clients implements AutoCloseable {
 
     /** Stops the workers, lets one client read the final state, and ends the processes. */
     public void finish() {
+        if (processes == 0) {
+            return;
+        }
         sendAll("stop");
         running.forEach(process -> process.await("stopped", PATIENCE));
         send(running.get(0), "audit");

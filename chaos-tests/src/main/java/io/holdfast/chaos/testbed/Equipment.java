@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Libraries and network namespaces of one run, as far as this machine provides them. */
 public final class Equipment implements AutoCloseable {
@@ -65,15 +66,15 @@ public final class Equipment implements AutoCloseable {
     /**
      * Starts a cluster that uses this equipment, and waits until it serves.
      *
+     * @param settings adds the settings of the scenario
      * @param overlay a folder with classes that the nodes load instead of their own
      */
-    public ProcessCluster start(int nodes, Optional<Path> overlay, boolean isSecure) {
-        ClusterPlan plan = namespaces
+    public ProcessCluster start(
+            int nodes, UnaryOperator<ClusterPlan> settings, Optional<Path> overlay, boolean isSecure) {
+        ClusterPlan plan = settings.apply(namespaces
                 .map(each -> ClusterPlan.on(each.hosts()))
                 .orElse(ClusterPlan.of(nodes))
-                .secure(isSecure)
-                .shortLived()
-                .withSettings("snapshots: {log-entries: 3000}\n");
+                .secure(isSecure));
         if (system.isPresent()) {
             plan = system().watching(power().watching(plan));
         }

@@ -137,8 +137,13 @@ public final class Nodes implements AutoCloseable {
 
     /** Records the hashes of all nodes at one log index. */
     public void recordHashes() {
+        recordHashes(LivenessChecker.BOUND);
+    }
+
+    /** Records the hashes of a state that may need this time for them. */
+    public void recordHashes(Duration patience) {
         cluster.admin()
-                .hashes(LivenessChecker.BOUND)
+                .hashes(patience)
                 .forEach((node, hash) -> recorder.note(
                         RunKeys.HASH,
                         node,

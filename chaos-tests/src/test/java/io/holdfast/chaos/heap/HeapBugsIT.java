@@ -5,12 +5,19 @@ import static io.holdfast.patches.SourcePatch.inServer;
 import static io.holdfast.patches.SourcePatch.inStateMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.chaos.checker.Verdict;
 import io.holdfast.chaos.heap.load.Manner;
+import io.holdfast.chaos.report.RunResult;
+import io.holdfast.chaos.run.ChaosRun;
+import io.holdfast.chaos.run.Scenario;
+import io.holdfast.chaos.scenario.Scenarios;
 import io.holdfast.patches.SourcePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -140,15 +147,30 @@ class HeapBugsIT {
 
     @ParameterizedTest
     @MethodSource("bounds")
-    void bound_thatIsNotKept_isFound(BrokenBound bound) throws IOException {
-        HeapRun run = new HeapRun(SEED, LOAD, bound.load(), HEAP).withBug(bound.compile(folder), bound.violation());
+    void bound_thatIsNotKept_isFound(BrokenBound bound) throws Exception {
+        RunResult result = run(bound.load(), Optional.of(bound.violation()))
+                .with(new ChaosRun.PlantedBug(bound.compile(folder), "bounds", "HeapBugsIT: " + bound))
+                .run();
 
-        assertThat(run.run()).anyMatch(bound.violation().asPredicate());
+        assertThat(result.findings().stream()
+                        .flatMap(each -> each.examples().stream())
+                        .map(Object::toString))
+                .anyMatch(bound.violation().asPredicate());
     }
 
     @ParameterizedTest
     @MethodSource("loads")
-    void load_whenAllBoundsAreKept_hasNoViolation(HeapLoad load) {
-        assertThat(new HeapRun(SEED, LOAD, load, HEAP).run()).isEmpty();
+    void load_whenAllBoundsAreKept_hasNoViolation(HeapLoad load) throws Exception {
+        RunResult result = run(load, Optional.empty()).run();
+
+        assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.VALID);
+    }
+
+    private static ChaosRun run(HeapLoad load, Optional<Pattern> sought) throws IOException {
+        HeapLoad.Group clients = load.groups().get(0);
+        String options =
+                "--minutes " + LOAD.toMinutes() + " --clients " + clients.clients() + " --manner " + clients.manner();
+        Scenario scenario = Scenarios.heap(SEED, new HeapDriver(LOAD, load, sought), HEAP, options);
+        return new ChaosRun(scenario, Path.of("target/chaos-reports"), System.out);
     }
 }

@@ -3,23 +3,27 @@ package io.holdfast.chaos.heap;
 
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterFaultException;
-import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.Manner;
+import io.holdfast.chaos.history.HistoryRecord;
+import io.holdfast.chaos.history.RecordType;
+import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.run.Scenario;
+import io.holdfast.chaos.testbed.Testbed;
 import io.holdfast.protocol.v1.CollectGarbageRequest;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.server.remote.CommandFailedException;
-import java.nio.file.Path;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Hundreds of clients use every operation of every kind of object on three nodes with small heaps. The seed selects
@@ -27,87 +31,61 @@ import org.jspecify.annotations.Nullable;
  * do not read their results, or call without a limit. Bystanders must not be affected. In the end all nodes are killed,
  * and apply their logs again with the same heap.
  */
-public final class HeapRun {
-    private static final Duration GC_PATIENCE = Duration.ofMinutes(2);
+public final class HeapDriver implements Scenario.Driver {
+    /** Maximum time of a collection of garbage, and of a hash of the state. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Maximum share of the heap in use after collections, so that there is space for the next burst. */
     private static final double MOST_HEAP = 0.85;
 
     /** Time by which the load may continue after its duration, so that a slow machine completes its work too. */
     private static final Duration OVERTIME = Duration.ofMinutes(5);
 
-    private final long seed;
     private final Duration duration;
     private final HeapLoad load;
-    private final String heap;
-    private final Random random;
+    private final Optional<Pattern> sought;
     private final List<String> violations = new ArrayList<>();
-    private @Nullable Bug bug;
     private int collections;
-    private long replayMillis;
-    private String hash = "";
-
-    /** Classes that break a bound, and the violation that this must cause. */
-    private record Bug(Path classes, Pattern violation) {}
 
     /**
-     * Creates a run.
+     * Creates the load of one run.
      *
      * @param duration the time of the load, without that of starting and judging. The load continues for up to five
      *     further minutes while a manner has not completed its work once, or a bug has not shown.
-     * @param heap the heap of every node, as for {@code -Xmx}
+     * @param sought a pattern in the violation that a planted bug must cause, and that ends the run; empty without one
      */
-    public HeapRun(long seed, Duration duration, HeapLoad load, String heap) {
-        this.seed = seed;
+    public HeapDriver(Duration duration, HeapLoad load, Optional<Pattern> sought) {
         this.duration = duration;
         this.load = load;
-        this.heap = heap;
-        this.random = new Random(seed);
+        this.sought = sought;
     }
 
-    /**
-     * Puts a bug into the nodes. The run ends with the first violation in which the pattern is found, and keeps no
-     * data.
-     *
-     * @param classes a folder with classes that the nodes load instead of their own
-     */
-    public HeapRun withBug(Path classes, Pattern violation) {
-        bug = new Bug(classes, violation);
-        return this;
-    }
-
-    /** Runs it on a cluster of its own, and prints a report; returns the violations. */
-    public List<String> run() {
-        ClusterPlan plan = ClusterPlan.of(3).withJvmOptions("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError");
-        if (bug != null) {
-            plan = plan.withClasses(bug.classes());
-        }
-        try (ProcessCluster cluster = ProcessCluster.start(plan)) {
-            cluster.keepFolder(true); // shows why a run failed
-            try (Monitor monitor = new Monitor(cluster.config(), cluster.leader())) {
-                Fleet fleet = new Fleet(cluster, random);
-                long millis = load(cluster, fleet, monitor);
-                judge(cluster, fleet, monitor);
-                monitor.stop();
-                fleet.close();
-                if (cluster.endedByThemselves().isEmpty() && bug == null) {
-                    restart(cluster);
-                }
-                new HeapReport(seed, millis, fleet, monitor, collections, replayMillis, hash).print();
+    @Override
+    public List<String> drive(Testbed bed, PrintStream out) {
+        ProcessCluster cluster = bed.cluster();
+        try (Monitor monitor = new Monitor(cluster.config(), cluster.leader())) {
+            Fleet fleet = new Fleet(cluster, bed.random(), bed.recorder());
+            long millis = load(bed, fleet, monitor, out);
+            judge(cluster, fleet, monitor);
+            violations.forEach(text -> bed.recorder().note(RunKeys.BOUND, "bound", text));
+            monitor.stop();
+            fleet.close();
+            HeapReport report = new HeapReport(millis, fleet, monitor, collections);
+            report.printTables(out);
+            List<String> figures = new ArrayList<>(report.figures());
+            if (cluster.endedByThemselves().isEmpty() && sought.isEmpty()) {
+                restart(bed).ifPresent(figures::add);
             }
-            boolean isUnexplained = !violations.isEmpty() && bug == null;
-            cluster.keepFolder(isUnexplained);
-            if (isUnexplained) {
-                violations.add("data and logs in " + cluster.folder());
-            }
+            return figures;
         }
-        return violations;
     }
 
     /**
      * Runs the load and the faults until the time is over, a node has ended or the bug has shown; returns its time in
      * milliseconds.
      */
-    private long load(ProcessCluster cluster, Fleet fleet, Monitor monitor) {
+    private long load(Testbed bed, Fleet fleet, Monitor monitor, PrintStream out) {
+        ProcessCluster cluster = bed.cluster();
+        Random random = bed.random();
         monitor.start();
         long begun = System.nanoTime();
         try {
@@ -127,7 +105,7 @@ public final class HeapRun {
                 if (random.nextInt(6) == 0) {
                     collect(cluster);
                 }
-                System.out.printf(
+                out.printf(
                         "%4d s: %d processes killed, %d frozen, longest time without an applied entry %d ms, heap after"
                                 + " collections %d MiB%n",
                         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun),
@@ -143,7 +121,7 @@ public final class HeapRun {
     }
 
     private boolean continues(Duration elapsed, Fleet fleet) {
-        boolean isUnfinished = bug != null || !missingWork(fleet).isEmpty();
+        boolean isUnfinished = sought.isPresent() || !missingWork(fleet).isEmpty();
         return elapsed.compareTo(isUnfinished ? duration.plus(OVERTIME) : duration) < 0;
     }
 
@@ -160,21 +138,20 @@ public final class HeapRun {
 
     /** Returns whether there is a bug, and the run has found it. */
     private boolean hasShown(Fleet fleet, Monitor monitor) {
-        Bug sought = bug;
-        return sought != null
+        return sought.isPresent()
                 && Stream.concat(fleet.violations().stream(), monitor.violations().stream())
-                        .anyMatch(sought.violation().asPredicate());
+                        .anyMatch(sought.get().asPredicate());
     }
 
     private void collect(ProcessCluster cluster) {
         cluster.admin()
                 .member(cluster.leader())
-                .call(GC_PATIENCE, stub -> stub.collectGarbage(CollectGarbageRequest.getDefaultInstance()));
+                .call(PATIENCE, stub -> stub.collectGarbage(CollectGarbageRequest.getDefaultInstance()));
         collections++;
     }
 
     private void judge(ProcessCluster cluster, Fleet fleet, Monitor monitor) {
-        violations.addAll(cluster.endedByThemselves());
+
         violations.addAll(monitor.violations());
         violations.addAll(fleet.violations());
         if (cluster.endedByThemselves().isEmpty()) {
@@ -214,20 +191,28 @@ public final class HeapRun {
         }
     }
 
-    /** Compares the hashes of all nodes, kills the nodes, and compares again after they have applied their logs. */
-    private void restart(ProcessCluster cluster) {
+    /** Records the hashes, kills all nodes, and records the hashes again. Returns the time of the restart in words. */
+    private static Optional<String> restart(Testbed bed) {
         try {
-            cluster.nodes().forEach(cluster::awaitCaughtUp);
-            cluster.requireEqualHashes();
-            cluster.kill9All();
+            recordHashes(bed);
+            HistoryRecord fault = bed.recorder().invoke(RunKeys.FAULT, "kill-all", List.of(0L));
+            bed.nodes().kill(bed.nodes().all());
             long begun = System.nanoTime();
-            cluster.restartAll();
-            cluster.awaitAllReady();
-            replayMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-            cluster.nodes().forEach(cluster::awaitCaughtUp);
-            hash = cluster.requireEqualHashes().toString();
+            bed.restore();
+            bed.cluster().awaitAllReady();
+            String text = "All nodes were killed, and ready again after "
+                    + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) + " ms.";
+            bed.recorder().complete(fault, RecordType.OK, List.of(), text);
+            recordHashes(bed);
+            return Optional.of(text);
         } catch (ClusterFaultException | CommandFailedException e) {
-            violations.add(e.getMessage());
+            bed.recorder().note(RunKeys.STALL, "restart", String.valueOf(e.getMessage())); // keeps the other figures
+            return Optional.empty();
         }
+    }
+
+    private static void recordHashes(Testbed bed) {
+        bed.nodes().all().forEach(bed.cluster()::awaitCaughtUp);
+        bed.nodes().recordHashes(PATIENCE);
     }
 }

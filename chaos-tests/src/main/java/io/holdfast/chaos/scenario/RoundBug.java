@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.chaos.stale;
+package io.holdfast.chaos.scenario;
 
+import io.holdfast.chaos.run.Scenario;
 import io.holdfast.patches.SourcePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Shortcut in the rounds that confirm reads. A {@link StaleReadRun} must detect each. */
-public enum RoundBug {
+/** Shortcut in the rounds that confirm reads. The scenario {@code stale} must detect each. */
+public enum RoundBug implements Scenario.Control {
     /** The leader needs no reply. */
     NO_MAJORITY("voters.size() / 2 + 1", "1"),
 
@@ -31,7 +32,12 @@ public enum RoundBug {
         this.instead = instead;
     }
 
-    /** Compiles the bug in a folder, and returns the folder of its classes. */
+    @Override
+    public String rule() {
+        return "fresh-read";
+    }
+
+    @Override
     public Path compile(Path folder) throws IOException {
         return SourcePatch.compile(
                 List.of(SourcePatch.inServer("transport/LeadershipRounds.java", text, instead)), folder);
