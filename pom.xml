@@ -540,7 +540,7 @@
             <argLine>@{coverage.options} -Xmx1g -XX:+UseSerialGC ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
-              <holdfast.fork>${surefire.forkNumber}</holdfast.fork>
+              <forkNumber>${surefire.forkNumber}</forkNumber>
             </systemPropertyVariables>
             <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
@@ -559,7 +559,7 @@
             <argLine>@{coverage.options} -Xmx1g ${test.jit}</argLine>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
-              <holdfast.fork>${surefire.forkNumber}</holdfast.fork>
+              <forkNumber>${surefire.forkNumber}</forkNumber>
             </systemPropertyVariables>
             <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>

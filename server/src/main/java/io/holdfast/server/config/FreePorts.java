@@ -19,7 +19,7 @@ public final class FreePorts {
     private static final int SHARES = 8;
 
     private static int last = new Random().nextInt(FIRST, LAST);
-    private static final int SHARE = Integer.getInteger("holdfast.fork", last) % SHARES;
+    private static final int SHARE = Integer.getInteger("forkNumber", last) % SHARES;
 
     private FreePorts() {}
 
