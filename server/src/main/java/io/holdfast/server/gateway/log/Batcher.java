@@ -65,7 +65,7 @@ public final class Batcher implements AutoCloseable {
     public interface Batch {
         void add(GatewayRequest request);
 
-        /** Returns the batch for the log, with the cluster version, the current log time and the current budget of work. */
+        /** Returns the batch for the log, with the cluster version, and the current log time and budget of work. */
         LogBatch toBatch(int version);
     }
 

@@ -42,7 +42,7 @@ public interface GatewayRequest {
     /** Returns the bytes that count against the limits of a batch and of the queue. */
     int bytes();
 
-    /** Returns the estimated size of the answer to a query; else 0. The outcomes of commands count as work of the entry. */
+    /** Returns the estimated size of the answer to a query; else 0. Outcomes count as work of the entry. */
     default long answerBytes() {
         return 0;
     }

@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends the requests of operators, and the expiry of sessions, to the log. Each future completes when an entry has done the request. If leadership
- * is lost before, it fails with an {@link IllegalStateException}; the request may be done or not. Safe for any thread.
+ * Appends the requests of operators, and the expiry of sessions, to the log. Each future completes when an entry has
+ * done the request. If leadership is lost before, it fails with an {@link IllegalStateException}; the request may be
+ * done or not. Safe for any thread.
  */
 public final class OperatorRequests {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorRequests.class);

@@ -123,7 +123,7 @@ final class FlowControl {
         }
     }
 
-    /** Ends slow streams. This is called for each result, because the results of one entry may be larger than the heap. */
+    /** Ends slow streams. This runs for each result, because the results of one entry may exceed the heap. */
     void endIfSlow(SessionStream stream) {
         endSlowReaders();
         if (stream.unsentBytes() > UNSENT_BYTES_PER_STREAM) {

@@ -211,7 +211,7 @@ final class RequestWindow implements WindowShare.Window {
         return new WindowShare(this, cost, largeResult);
     }
 
-    /** Counts expected results for the node. Those of a closed window do not count: its shares may never be released. */
+    /** Counts expected results for the node. A closed window counts none, because its shares may never be released. */
     private synchronized void expect(long bytes) {
         long after = closed ? 0 : expectedBytes + bytes;
         totals.expected().addAndGet(after - expectedBytes);
