@@ -15,7 +15,7 @@ import io.holdfast.server.tls.TrialCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Driver of Holdfast. All callers share one client. As a process, it uses TLS if its working folder has certificates. */
+/** Driver of Holdfast. All callers share one client. Its process uses TLS if its folder has certificates. */
 public final class HoldfastDriver implements Driver {
     private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
 

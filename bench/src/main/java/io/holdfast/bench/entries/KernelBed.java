@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /**
- * A kernel with a store and without Raft, for all benchmarks of the state machine. It applies and times entries like those of a leader. Each has the
- * budget of work that follows from the times of earlier entries.
+ * A kernel with a store and without Raft, for all benchmarks of the state machine. It applies and times entries like
+ * those of a leader. Each has the budget of work that follows from the times of earlier entries.
  */
 final class KernelBed implements AutoCloseable {
     /** The greatest number of items of an entry, as the gateway makes them. */

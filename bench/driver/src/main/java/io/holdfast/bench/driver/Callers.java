@@ -47,8 +47,8 @@ public final class Callers {
     }
 
     /**
-     * Waits for the end of a failover: begins a put every 10 ms, and returns when one is acknowledged. Each attempt is a
-     * new call, so that the result does not depend on the timeout of one call.
+     * Waits for the end of a failover: begins a put every 10 ms, and returns when one is acknowledged. Each attempt is
+     * a new call, so that the result does not depend on the timeout of one call.
      */
     public void recover(Driver.Call put) throws InterruptedException {
         CountDownLatch acknowledged = new CountDownLatch(1);
