@@ -12,9 +12,10 @@ import io.holdfast.statemachine.values.Selection;
 import org.jspecify.annotations.Nullable;
 
 /** Cells of one array, for commands and queries. */
-record CellArray(long length, CellCodec codec, ArrayChunks chunks) {
+record CellArray(ObjectId object, long length, CellCodec codec, ArrayChunks chunks) {
     static CellArray of(View view, ObjectId object, ArrayRow row) {
         return new CellArray(
+                object,
                 row.getLength(),
                 new CellCodec(CellType.valueOf(row.getTypecode())),
                 new ArrayChunks(view, object, row.getLength()));

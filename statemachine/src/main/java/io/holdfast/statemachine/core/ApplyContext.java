@@ -188,9 +188,22 @@ public final class ApplyContext {
         return rows;
     }
 
-    /** Replaces the head row of an object ({@link TypedMachine}). */
+    /** Replaces the row with the id of an object as its key, and reports the change. */
     public <R extends MessageLite> void write(Table<R> table, ObjectId object, R row) {
         rows.update(table, table.key(object.value()), row);
+        changed(object);
+    }
+
+    /** Reports that rows of an existing object were changed without a {@link #write}, for example only its contents. */
+    public void changed(ObjectId object) {
+        result.addChange(object, ObjectChange.Type.WRITTEN);
+    }
+
+    /** Reports the same as {@link #changed}, unless the object was deleted before. */
+    void changedIfExists(ObjectId object) {
+        if (rows.uncounted(() -> rows.get(Tables.OBJECTS, Tables.OBJECTS.key(object.value())) != null)) {
+            changed(object);
+        }
     }
 
     /** Returns a context for queries, which read the changes that the entry has made so far. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.SessionEnded;
@@ -10,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of the application of one log entry: outcomes and events for sessions, and the work that is left. Only the
- * leader uses it, to answer its clients.
+ * Result of the application of one log entry: outcomes and events for sessions, the objects that changed, and the work
+ * that is left. Only the leader uses it, to answer its clients.
  */
 public final class ApplyResult {
     private final List<Completion> completions = new ArrayList<>();
@@ -21,6 +22,7 @@ public final class ApplyResult {
     private final List<ParkedCommand> parked = new ArrayList<>();
     private final List<RequestOutcome> requests = new ArrayList<>();
     private final List<String> limitsReached = new ArrayList<>();
+    private final List<ObjectChange> changes = new ArrayList<>();
     private final long index;
     private boolean revoking;
     private int marks;
@@ -91,6 +93,15 @@ public final class ApplyResult {
      */
     public List<ParkedCommand> parked() {
         return Collections.unmodifiableList(parked);
+    }
+
+    /**
+     * Returns the changes of objects, each once, in the order in which they first occurred. Changes that were undone
+     * are left out, and so are rows that a {@link Migration} only converts. Each change belongs to a changed row, so
+     * the work of the entry bounds the list. Each call builds a new list.
+     */
+    public List<ObjectChange> changes() {
+        return changes.stream().distinct().toList();
     }
 
     /** Returns the number of items, of this entry and of earlier ones, that later entries will apply. */
@@ -179,6 +190,14 @@ public final class ApplyResult {
         parked.add(new ParkedCommand(session, sequence));
     }
 
+    /** Adds a change. Only {@link #changes} removes all repetitions, so that a write needs no search. */
+    void addChange(ObjectId object, ObjectChange.Type type) {
+        ObjectChange change = new ObjectChange(object, type);
+        if (changes.isEmpty() || !changes.get(changes.size() - 1).equals(change)) {
+            changes.add(change);
+        }
+    }
+
     void addOpened(SessionId session) {
         opened.add(session);
     }
@@ -192,15 +211,16 @@ public final class ApplyResult {
     }
 
     /** Point to which {@link #rollback} returns. */
-    record Savepoint(int completions, int parked) {}
+    record Savepoint(int completions, int parked, int changes) {}
 
     Savepoint savepoint() {
-        return new Savepoint(completions.size(), parked.size());
+        return new Savepoint(completions.size(), parked.size(), changes.size());
     }
 
-    /** Removes the outcomes and the parked commands that were added since the savepoint. */
+    /** Removes the outcomes, parked commands and changes that were added since the savepoint. */
     void rollback(Savepoint savepoint) {
         completions.subList(savepoint.completions(), completions.size()).clear();
         parked.subList(savepoint.parked(), parked.size()).clear();
+        changes.subList(savepoint.changes(), changes.size()).clear();
     }
 }

@@ -158,6 +158,7 @@ public final class ObjectRegistry {
         if (refusal == null) {
             row.setKind(kind).setParameters(machine.persistentParameters(parameters));
             context.rows().insert(Tables.OBJECTS, key(object), row.build());
+            context.result().addChange(object, ObjectChange.Type.CREATED);
         }
         return refusal;
     }

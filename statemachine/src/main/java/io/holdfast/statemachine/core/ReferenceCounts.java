@@ -62,7 +62,7 @@ public final class ReferenceCounts {
         ObjectRow row = ObjectRegistry.require(context.rows(), object);
         ObjectRow.Builder retained = row.toBuilder().setReferences(row.getReferences() + 1);
         context.access().stored(object, retained);
-        context.rows().update(Tables.OBJECTS, ObjectRegistry.key(object), retained.build());
+        context.write(Tables.OBJECTS, object, retained.build());
         context.garbage().reach(object);
     }
 
@@ -115,12 +115,13 @@ public final class ReferenceCounts {
     /** Writes the row of an object, or deletes the object if it has neither a name nor references any more. */
     void update(ObjectId object, ObjectRow row) {
         if (!row.getName().isEmpty() || row.getReferences() > 0) {
-            context.rows().update(Tables.OBJECTS, ObjectRegistry.key(object), row);
+            context.write(Tables.OBJECTS, object, row);
             return;
         }
         context.garbage().deleted(object);
         boolean mayHaveWaiters = context.machine(row.getKind()).destroy(context, object);
         context.rows().delete(Tables.OBJECTS, ObjectRegistry.key(object));
+        context.result().addChange(object, ObjectChange.Type.DELETED);
         if (mayHaveWaiters) {
             context.deferred().refuseWaiters(object, null);
         }

@@ -238,6 +238,7 @@ public final class WaiterQueues {
         if (row != null) {
             context.rows()
                     .update(Tables.WAITERS, key, row.toBuilder().setDeadline(0).build());
+            context.changedIfExists(object);
         }
     }
 

@@ -82,6 +82,7 @@ final class DictEditor {
             append(key, entry);
         } else {
             context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), entry);
+            context.changed(object);
             removeExpiry(previous);
             releaseLater(previous);
         }
@@ -283,6 +284,7 @@ final class DictEditor {
     private void write(DictRow row) {
         dict = row;
         context.rows().upsert(Tables.DICTS, Tables.DICTS.key(object.value()), row);
+        context.changed(object);
     }
 
     private Key entryKey(Value key) {

@@ -34,6 +34,7 @@ final class NamespaceEditor {
             context.rows().insertUnread(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
             resize(1);
         } else {
+            context.changed(object);
             context.rows().upsert(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
             release(context, previous);
         }

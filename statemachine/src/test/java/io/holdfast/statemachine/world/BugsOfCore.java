@@ -100,6 +100,12 @@ final class BugsOfCore {
                         "if (deadline < earliest) {",
                         "if (false) {"),
                 SeededBug.of(
+                        "a deleted object is named as written",
+                        Invariant.CHANGES,
+                        "core/ReferenceCounts.java",
+                        "ObjectChange.Type.DELETED",
+                        "ObjectChange.Type.WRITTEN"),
+                SeededBug.of(
                         "log time decreases",
                         Invariant.TIMERS,
                         "core/EntryApplier.java",

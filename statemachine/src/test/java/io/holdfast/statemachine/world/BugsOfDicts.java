@@ -43,6 +43,12 @@ final class BugsOfDicts {
                         "releaseLater(previous); }",
                         "}"),
                 SeededBug.of(
+                        "an entry that only overwrites a value does not name the dict",
+                        Invariant.CHANGES,
+                        "dict/DictEditor.java",
+                        "context.changed(object); removeExpiry(previous);",
+                        "removeExpiry(previous);"),
+                SeededBug.of(
                         "popitem ignores the order",
                         Invariant.SEMANTICS,
                         "dict/DictEditor.java",

@@ -15,8 +15,8 @@ final class BugsOfGarbage {
                                 "a new reference during a collection does not mark the object",
                                 Set.of(Invariant.GARBAGE, Invariant.NO_FAULT),
                                 "core/ReferenceCounts.java",
-                                "context.rows().update(Tables.OBJECTS, ObjectRegistry.key(object), retained.build()); context.garbage().reach(object);",
-                                "context.rows().update(Tables.OBJECTS, ObjectRegistry.key(object), retained.build());"),
+                                "retained.build()); context.garbage().reach(object);",
+                                "retained.build());"),
                         SeededBug.of(
                                 "a collection examines objects that are created later",
                                 Set.of(Invariant.GARBAGE, Invariant.SEMANTICS),

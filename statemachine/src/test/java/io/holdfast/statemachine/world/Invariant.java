@@ -44,6 +44,8 @@ public enum Invariant {
     CONSISTENT_ROWS,
     /** The usage of each name and prefix equals a recount of the rows. */
     USAGE,
+    /** An entry names each object whose rows differ after it, and none without a written row. */
+    CHANGES,
     /** Replicas of the log have the same state, byte for byte, and report the same outcomes. */
     SAME_STATE,
     /** No machine throws an unexpected exception, and no entry fails. */

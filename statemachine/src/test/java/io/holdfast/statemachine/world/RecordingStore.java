@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.world;
 
-import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreReader;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -17,22 +16,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Store on the heap that records which sessions and objects have changed rows. */
 final class RecordingStore implements Store {
-    private static final List<Integer> SESSION_TABLES = prefixes(
-            Tables.SESSIONS.key(0),
-            Tables.PARKED.key(0),
-            Tables.HOLDINGS.key(0),
-            Tables.OWNER_WAITS.key(0),
-            Tables.HANDLES.key(0));
-    private static final int REPLIES = prefixes(Tables.REPLIES.key(0)).get(0);
-    private static final int ENDS = prefixes(Tables.SESSION_ENDS.key(0)).get(0);
-    private static final int SERVED = prefixes(Tables.SERVED.key(0)).get(0);
-    private static final int TIMERS = prefixes(Tables.TIMERS.key(0)).get(0);
-    private static final List<Integer> OBJECT_TABLES =
-            prefixes(Stream.concat(Stream.of(Tables.OBJECTS, Tables.WAITERS), KindGenerators.objectTables())
-                    .map(table -> table.key(0))
-                    .toArray(Key[]::new));
+    private static final List<Integer> SESSION_TABLES = Stream.of(
+                    Tables.SESSIONS, Tables.PARKED, Tables.HOLDINGS, Tables.OWNER_WAITS, Tables.HANDLES)
+            .map(RecordingStore::prefix)
+            .toList();
+    private static final int REPLIES = prefix(Tables.REPLIES);
+    private static final int ENDS = prefix(Tables.SESSION_ENDS);
+    private static final int SERVED = prefix(Tables.SERVED);
+    private static final int TIMERS = prefix(Tables.TIMERS);
+    static final List<Integer> OBJECT_TABLES = Stream.concat(
+                    Stream.of(Tables.OBJECTS, Tables.WAITERS), KindGenerators.objectTables())
+            .map(RecordingStore::prefix)
+            .toList();
 
     final MemoryStore rows;
+    final ChangesCheck changesCheck = new ChangesCheck();
     final TreeSet<Long> touchedSessions = new TreeSet<>();
     final TreeSet<Long> touchedObjects = new TreeSet<>();
     final List<Reply> touchedReplies = new ArrayList<>();
@@ -60,10 +58,9 @@ final class RecordingStore implements Store {
         onServed = forServed;
     }
 
-    private static List<Integer> prefixes(Key... keys) {
-        return Arrays.stream(keys)
-                .map(key -> Integer.parseInt(key.toString().substring(0, 2), 16))
-                .toList();
+    /** Returns the first byte of the table's keys. */
+    static int prefix(Table<?> table) {
+        return table.key().toByteString().byteAt(0);
     }
 
     @Override
@@ -71,6 +68,7 @@ final class RecordingStore implements Store {
         changedRows = changes.size();
         writtenBytes = 0;
         for (Change change : changes) {
+            changesCheck.note(change, rows);
             byte[] value = change.value();
             writtenBytes += value == null ? 0 : value.length;
             int table = change.key()[0];
@@ -87,7 +85,7 @@ final class RecordingStore implements Store {
         rows.write(changes);
     }
 
-    private static long number(Change change, int place) {
+    static long number(Change change, int place) {
         return ByteBuffer.wrap(change.key()).getLong(1 + 8 * place);
     }
 

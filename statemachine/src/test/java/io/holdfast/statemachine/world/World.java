@@ -169,6 +169,7 @@ public final class World {
                 world.now());
         checkBound(entry, STEP_ROWS + rowsOfDeliveries(entry, applied));
         rowsCheck.touched(store);
+        store.changesCheck.check(applied, after);
         unless(
                 world.waits.alarms.isEmpty()
                         || kernel.earliestTimer() <= world.waits.alarms.first().deadline(),
