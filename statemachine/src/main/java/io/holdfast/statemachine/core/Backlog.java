@@ -27,15 +27,17 @@ final class Backlog {
         void apply(LogItem item, long term);
     }
 
-    private final ApplyContext context;
+    private final EntryContext context;
+    private final UsageLedger usage;
     private final Applier applier;
     private final Deque<Watch> watches = new ArrayDeque<>();
 
     /** Listener with the number of its entry's first item, and the number after the last one. */
     private record Watch(ApplyListener listener, long first, long end) {}
 
-    Backlog(ApplyContext context, Applier applier) {
+    Backlog(EntryContext context, UsageLedger usage, Applier applier) {
         this.context = context;
+        this.usage = usage;
         this.applier = applier;
     }
 
@@ -121,7 +123,7 @@ final class Backlog {
                 context.limitWork(context.budget().item(before, meta.getItemsReceived() - meta.getItemsApplied()));
             }
             applier.apply(item, term);
-            context.usage().settle(); // also, no later fault undoes the item
+            usage.settle(); // also, no later fault undoes the item
             context.limitWork(context.budget().items());
             Watch own = watches.peek();
             if (own != null && own.first() <= context.meta().getItemsApplied()) {

@@ -52,6 +52,7 @@ public final class EntryApplier {
     private final Rows rows;
     private final ApplyContext context;
     private final Backlog backlog;
+    private final Migration migration;
 
     private volatile MetaRow meta;
 
@@ -59,10 +60,11 @@ public final class EntryApplier {
     public EntryApplier(Store store, KindRegistry kinds) {
         this.rows = new Rows(store);
         this.context = new ApplyContext(rows, kinds);
-        this.backlog = new Backlog(context, this::apply);
+        this.backlog = new Backlog(context, context.usage(), this::apply);
+        this.migration = new Migration(context);
         this.meta = meta(rows);
         context.access().load();
-        context.quotas().load();
+        context.usage().quotas().load();
         if (meta.getVersion() > ClusterVersions.LATEST) {
             throw new IllegalStateException(
                     "the state has version " + meta.getVersion() + ", but this release supports versions up to "
@@ -112,7 +114,7 @@ public final class EntryApplier {
                 || context.access().isRevoking()
                 || Migration.isRunning(meta)
                 || UsageCount.isRunning(meta)
-                || context.quotas().isCounting()
+                || context.usage().quotas().isCounting()
                 || Backlog.length(meta) > 0;
         return isWorkLeft ? 0 : context.timers().earliest();
     }
@@ -132,8 +134,8 @@ public final class EntryApplier {
         rows.forgetWorkSince(0); // the leader reads rows between entries, for its gateway
         long now = Math.max(meta.getLogTime(), entry.getTimeNanos());
         context.begin(index, term, now, meta, WorkBudget.of(entry, meta));
-        context.raiseVersion(entry.getVersion());
-        long migrationWork = context.migration().resume() + context.usageCount().resume();
+        raiseVersion(entry.getVersion());
+        long migrationWork = migration.resume() + context.usage().resumeCount();
         context.limitWork(context.budget().timers());
         fireTimers();
         context.deferred().resume();
@@ -144,11 +146,29 @@ public final class EntryApplier {
         backlog.apply(entry, listener);
         removeUnreachable();
         rows.spend(migrationWork);
+        context.usage().settle();
         ApplyResult result = context.commit();
         result.setRevoking(context.access().isRevoking());
         meta = meta(rows);
         result.setRemaining(Backlog.length(meta), Backlog.length(meta) > 0 || earliestTimer() <= now);
         return result;
+    }
+
+    /** Raises the cluster version to that of the entry. The version never decreases. */
+    private void raiseVersion(int entryVersion) {
+        int before = context.version();
+        if (before < ClusterVersions.EQUAL_REPLICAS && entryVersion >= ClusterVersions.EQUAL_REPLICAS) {
+            migration.begin();
+        }
+        if (before < ClusterVersions.UNIQUE_ITEM_IDS && entryVersion >= ClusterVersions.UNIQUE_ITEM_IDS) {
+            context.useItemId(context.revision()); // the state may have been restored under an earlier version
+        }
+        if (before < ClusterVersions.QUOTAS && entryVersion >= ClusterVersions.QUOTAS) {
+            context.usage().beginCount();
+        }
+        context.meta().setVersion(Math.max(context.meta().getVersion(), entryVersion));
+        rows.setVersion(context.version());
+        context.usage().watchRows();
     }
 
     /** Removes this entry's share of the unreachable rows. */
@@ -211,12 +231,12 @@ public final class EntryApplier {
 
     private void apply(UserRequest request) {
         long revision = context.nextRevision();
-        ApplyContext.Savepoint savepoint = context.savepoint();
+        EntryContext.Savepoint savepoint = context.savepoint();
         CommandOutcome outcome;
         try {
             outcome = switch (request.getRequestCase()) {
                 case ACCESS -> context.access().change(request.getUser(), request.getAccess());
-                case QUOTA -> context.quotas().change(request.getUser(), request.getQuota());
+                case QUOTA -> context.usage().quotas().change(policy(), request.getUser(), request.getQuota());
                 case FORCE_RELEASE, REQUEST_NOT_SET ->
                     run(new Caller(request.getUser(), 0), forcedRelease(request.getForceRelease()));
             };
@@ -263,7 +283,7 @@ public final class EntryApplier {
     }
 
     private CommandOutcome attempt(Caller caller, SessionCommand item) {
-        ApplyContext.Savepoint savepoint = context.savepoint();
+        EntryContext.Savepoint savepoint = context.savepoint();
         try {
             return context.usage().charge(caller, item, run(caller, item.getCommand()), savepoint);
         } catch (StoreException e) {

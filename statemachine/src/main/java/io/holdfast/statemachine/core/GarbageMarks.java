@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * tail, so that no scan is necessary to find the next grey object.
  */
 final class GarbageMarks {
-    private final ApplyContext context;
+    private final EntryContext context;
 
-    GarbageMarks(ApplyContext context) {
+    GarbageMarks(EntryContext context) {
         this.context = context;
     }
 

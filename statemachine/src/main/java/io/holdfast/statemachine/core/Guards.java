@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * checked again when its wait is granted.
  */
 public final class Guards {
-    private final ApplyContext context;
+    private final EntryContext context;
 
-    Guards(ApplyContext context) {
+    Guards(EntryContext context) {
         this.context = context;
     }
 

@@ -69,15 +69,6 @@ final class Migration {
         return !meta.getMigrateFrom().isEmpty();
     }
 
-    boolean isRunning() {
-        return !context.meta().getMigrateFrom().isEmpty();
-    }
-
-    /** Returns whether the migration will still visit the row with this key, if it exists then. */
-    boolean isAhead(Key key) {
-        return isRunning() && key.compareTo(place()) >= 0;
-    }
-
     void begin() {
         moveTo(Tables.SESSIONS.key());
     }
@@ -85,7 +76,7 @@ final class Migration {
     /** Does this entry's share, before anything else. Returns its units of work, which the rows have not counted. */
     long resume() {
         work = 0;
-        if (isRunning()) {
+        if (context.isMigrating()) {
             context.rows().ignoreSizesOf(List.of()); // its own scans must end by the real sizes
             long before = context.rows().work();
             if (steps.stream().allMatch(this::finish)) {
@@ -93,7 +84,7 @@ final class Migration {
             }
             context.rows().forgetWorkSince(before);
         }
-        context.rows().ignoreSizesOf(isRunning() ? UNEQUAL_SIZES : List.of());
+        context.rows().ignoreSizesOf(context.isMigrating() ? UNEQUAL_SIZES : List.of());
         return work;
     }
 

@@ -31,7 +31,7 @@ final class Quotas {
     /** Name under which anonymous objects count that have neither a container nor a user with a prefix. */
     static final String ANONYMOUS = "~";
 
-    private final ApplyContext context;
+    private final EntryContext context;
 
     /** Copy of QUOTAS, so that a command finds the quotas of a name without a read. */
     private final NavigableMap<String, PrefixQuota> quotas = new TreeMap<>();
@@ -40,7 +40,7 @@ final class Quotas {
 
     private volatile boolean counting;
 
-    Quotas(ApplyContext context) {
+    Quotas(EntryContext context) {
         this.context = context;
     }
 
@@ -232,8 +232,7 @@ final class Quotas {
     // Changes. They update the copies in memory last, because a rollback of the rows does not restore these.
 
     /** Applies a change of a user, or refuses it. */
-    CommandOutcome change(long user, QuotaChange change) {
-        Policy policy = context.access().policy();
+    CommandOutcome change(Policy policy, long user, QuotaChange change) {
         if (!policy.isAdmin(user)) {
             return new CommandOutcome.Refused(policy.denial(user, Right.RIGHT_ADMIN, "the cluster"));
         }

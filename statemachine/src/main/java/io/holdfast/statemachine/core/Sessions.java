@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Rows of sessions, and of what they hold. */
 public final class Sessions {
-    private final ApplyContext context;
+    private final EntryContext context;
 
-    Sessions(ApplyContext context) {
+    Sessions(EntryContext context) {
         this.context = context;
     }
 
@@ -121,7 +121,7 @@ public final class Sessions {
      * migration will count the row.
      */
     void count(SessionId session, Key counted, int change) {
-        if (context.migration().isAhead(counted)) {
+        if (context.isAheadOfMigration(counted)) {
             return;
         }
         change(
@@ -133,7 +133,7 @@ public final class Sessions {
 
     /** Returns whether the counts of the session may differ between replicas, so that they must decide nothing. */
     private boolean isCountPending(SessionId session) {
-        return context.migration().isAhead(key(session));
+        return context.isAheadOfMigration(key(session));
     }
 
     /** Returns why the current session may not have one more handle; null if it may. */

@@ -19,7 +19,7 @@ public final class Timers {
 
     private static final int MAX_FIRED_AT_ONCE = 100;
 
-    private final ApplyContext context;
+    private final EntryContext context;
 
     /**
      * Lower bound of the deadlines. It is too low while only a disarmed timer had that deadline. It is not a part of
@@ -33,7 +33,7 @@ public final class Timers {
      */
     private Key first = Tables.TIMERS.key();
 
-    Timers(ApplyContext context) {
+    Timers(EntryContext context) {
         this.context = context;
     }
 

@@ -2,7 +2,6 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
-import io.holdfast.protocol.ObjectId;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
@@ -30,10 +29,12 @@ final class UsageCount {
     /** Units of work of the most expensive row, that of an object. */
     private static final int ROW_WORK = 20;
 
-    private final ApplyContext context;
+    private final EntryContext context;
+    private final Quotas quotas;
 
-    UsageCount(ApplyContext context) {
+    UsageCount(EntryContext context, Quotas quotas) {
         this.context = context;
+        this.quotas = quotas;
     }
 
     /** Returns whether the count of all rows of a state has begun and not ended. */
@@ -63,22 +64,23 @@ final class UsageCount {
                 .toList();
     }
 
-    /** Does this entry's share, before any timer or item. Returns its work, which the rows have not counted. */
+    /** Returns whether this entry has a share. During a migration, the work to read a row may differ between replicas. */
+    boolean isDue() {
+        return !context.isMigrating() && (isRunning() || quotas.isCounting());
+    }
+
+    /** Does this entry's share, and returns its work, which the rows have not counted. */
     long resume() {
-        if (context.isMigrating() || !(isRunning() || context.quotas().isCounting())) {
-            return 0; // during a migration, the work to read a row may differ between replicas
-        }
         Rows rows = context.rows();
-        context.usage().settle();
         long before = rows.work();
         long left = Math.max(1, context.budget().migration());
         long done = 0;
-        while (done < left && (isRunning() || context.quotas().isCounting())) {
+        while (done < left && (isRunning() || quotas.isCounting())) {
             int limit = (int) Math.max(1, Math.min(CHUNK_ROWS, (left - done) / ROW_WORK));
             if (isRunning()) {
                 count(STEPS.get(stepOf(place())), limit);
             } else {
-                context.quotas().countNames(limit);
+                quotas.countNames(limit);
             }
             done = rows.work() - before;
         }
@@ -116,11 +118,11 @@ final class UsageCount {
                             .toList(),
                     () -> Quotas.ANONYMOUS);
         }
-        context.quotas().add(booking.names());
+        quotas.add(booking.names());
     }
 
     private void storeInContainers(UsageBooking booking, long object) {
-        ObjectRow row = ObjectRegistry.find(context.rows(), new ObjectId(object));
+        ObjectRow row = context.rows().get(Tables.OBJECTS, Tables.OBJECTS.key(object));
         if (row != null) {
             row.getContainersList().forEach(container -> booking.store(object, container));
         }

@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.ListCommand;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.access.Caller;
+import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.rows.ChargeRow;
 import io.holdfast.statemachine.rows.ListRow;
@@ -24,11 +25,35 @@ import org.jspecify.annotations.Nullable;
  * step has changed. It undoes a command that has grown above a quota, or that has grown while a disk is low.
  */
 public final class UsageLedger {
-    private final ApplyContext context;
+    private final EntryContext context;
+    private final Supplier<Policy> policy;
+    private final Quotas quotas;
+    private final UsageCount count;
     private boolean isWatching;
 
-    UsageLedger(ApplyContext context) {
+    UsageLedger(EntryContext context, Supplier<Policy> policy) {
         this.context = context;
+        this.policy = policy;
+        this.quotas = new Quotas(context);
+        this.count = new UsageCount(context, quotas);
+    }
+
+    Quotas quotas() {
+        return quotas;
+    }
+
+    /** Begins to count the rows that are older than the counters. */
+    void beginCount() {
+        count.begin();
+    }
+
+    /** Continues to count older data, before any timer or item. Returns the work, which the rows have not counted. */
+    long resumeCount() {
+        if (!count.isDue()) {
+            return 0;
+        }
+        settle();
+        return count.resume();
     }
 
     /** Begins to watch the rows, if the cluster version counts usage. */
@@ -54,7 +79,7 @@ public final class UsageLedger {
      * @param before the point before the command
      * @return the outcome of the command, or the refusal that replaces it
      */
-    CommandOutcome charge(Caller caller, SessionCommand item, CommandOutcome outcome, ApplyContext.Savepoint before) {
+    CommandOutcome charge(Caller caller, SessionCommand item, CommandOutcome outcome, EntryContext.Savepoint before) {
         List<Replacement> changes = changes();
         if (changes.isEmpty()) {
             return outcome;
@@ -65,7 +90,7 @@ public final class UsageLedger {
             // Other commands to a queue only move items, and dead letters have their own check.
             boolean onlyMoves = item.getCommand().hasQueue()
                     && !item.getCommand().getQueue().hasPut();
-            refusal = onlyMoves ? null : context.quotas().refusalAfter(growth);
+            refusal = onlyMoves ? null : quotas.refusalAfter(growth);
         }
         if (refusal != null) {
             context.rollback(before);
@@ -108,13 +133,13 @@ public final class UsageLedger {
     /** Returns the changes of the usage of prefixes. */
     private Map<String, Usage> book(List<Replacement> changes, Supplier<String> creator) {
         UsageBooking booking = new UsageBooking(context.rows());
-        booking.book(context.usageCount().withoutUncounted(changes), creator);
-        return context.quotas().add(booking.names());
+        booking.book(count.withoutUncounted(changes), creator);
+        return quotas.add(booking.names());
     }
 
     /** Returns the name under which a new anonymous object counts. A user pays where it may create named objects. */
     private String creator(Caller caller) {
-        Grant grant = context.access().policy().firstGrantToCreate(caller.user());
+        Grant grant = policy.get().firstGrantToCreate(caller.user());
         if (grant == null) {
             return Quotas.ANONYMOUS;
         }
@@ -125,7 +150,7 @@ public final class UsageLedger {
     public boolean mayMove(ObjectId from, ObjectId to) {
         String source = limitedName(from);
         String target = limitedName(to);
-        return source == null || target == null || context.quotas().mayMove(source, target);
+        return source == null || target == null || quotas.mayMove(source, target);
     }
 
     /**
@@ -137,13 +162,13 @@ public final class UsageLedger {
         boolean isValid = times <= Limits.LIST_REARRANGED && list.getBytes() <= Limits.LIST_REARRANGED_BYTES;
         String name = times > 1 && isValid ? limitedName(object) : null;
         CommandOutcome.Refused refusal =
-                name == null ? null : context.quotas().refusalBefore(name, UsageRules.bytes(list) * (times - 1));
+                name == null ? null : quotas.refusalBefore(name, UsageRules.bytes(list) * (times - 1));
         return refusal == null ? null : counted(refusal);
     }
 
     /** Returns the name under which an object counts; null if it is not counted yet, or if there are no quotas. */
     private @Nullable String limitedName(ObjectId object) {
-        ChargeRow charge = context.quotas().isEmpty()
+        ChargeRow charge = quotas.isEmpty()
                 ? null
                 : context.rows().get(Tables.CHARGES, Tables.CHARGES.key(object.value(), UsageRules.OWN));
         return charge == null ? null : UsageGroups.nameOf(context.rows(), charge);

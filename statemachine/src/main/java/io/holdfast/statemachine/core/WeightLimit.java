@@ -17,7 +17,7 @@ public final class WeightLimit {
     private long heaviest;
     private int values;
 
-    public WeightLimit(ApplyContext context) {
+    public WeightLimit(EntryContext context) {
         this.isEnforced = context.version() >= ClusterVersions.VALUE_WEIGHTS;
     }
 

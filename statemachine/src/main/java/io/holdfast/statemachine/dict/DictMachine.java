@@ -22,6 +22,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
+import io.holdfast.statemachine.core.EntryContext;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
@@ -142,7 +143,7 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
                 return refusal;
             }
         }
-        ApplyContext.Savepoint before = context.savepoint();
+        EntryContext.Savepoint before = context.savepoint();
         WeightLimit replaced = new WeightLimit(context);
         for (MapEntry entry : command.getEntriesList()) {
             DictEntryRow previous = entries.find(entry.getKey());

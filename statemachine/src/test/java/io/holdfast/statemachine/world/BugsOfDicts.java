@@ -92,7 +92,7 @@ final class BugsOfDicts {
                             return refusal;
                             }
                         }
-                        ApplyContext.Savepoint before = context.savepoint();
+                        EntryContext.Savepoint before = context.savepoint();
                         WeightLimit replaced = new WeightLimit(context);
                         for (MapEntry entry : command.getEntriesList()) {
                         """,

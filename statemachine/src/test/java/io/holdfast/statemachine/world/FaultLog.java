@@ -5,7 +5,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.holdfast.statemachine.core.ApplyContext;
+import io.holdfast.statemachine.core.EntryContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * in parallel share the logger, so each of them reads the events of its own thread only.
  */
 final class FaultLog implements AutoCloseable {
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ApplyContext.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(EntryContext.class);
     private final FirstError error = new FirstError();
 
     FaultLog() {
