@@ -31,7 +31,7 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
     private final ManagedChannel channel;
     private final StreamObserver<ClientFrame> out;
     private final CompletableFuture<Boolean> welcome = new CompletableFuture<>();
-    private final Map<Long, Consumer<Optional<Long>>> reads = new HashMap<>();
+    private final Map<Long, Consumer<Optional<Result>>> reads = new HashMap<>();
     private long lastId;
     private boolean ended;
 
@@ -86,17 +86,26 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
 
     /** Reads a shared value without blocking. The receiver gets no number if the stream ends or the node refuses. */
     public synchronized void read(long object, Consumer<Optional<Long>> receiver) {
+        Query.Builder query = Query.newBuilder()
+                .setId(++lastId)
+                .setValue(ValueQuery.newBuilder().setObject(object).setGet(ValueGet.getDefaultInstance()));
+        send(
+                lastId,
+                Request.newBuilder().setQuery(query),
+                result -> receiver.accept(result.map(Result::getAnswer)
+                        .filter(Answer::hasValue)
+                        .map(answer -> answer.getValue().getValue().getInteger())));
+    }
+
+    /** Sends a request whose result has that id, without blocking. The receiver gets no result if the stream ends. */
+    public synchronized void send(long id, Request.Builder request, Consumer<Optional<Result>> receiver) {
         if (ended) {
             receiver.accept(Optional.empty());
             return;
         }
-        reads.put(++lastId, receiver);
-        Query.Builder query = Query.newBuilder()
-                .setId(lastId)
-                .setValue(ValueQuery.newBuilder().setObject(object).setGet(ValueGet.getDefaultInstance()));
+        reads.put(id, receiver);
         out.onNext(ClientFrame.newBuilder()
-                .setRequests(
-                        Requests.newBuilder().addRequests(Request.newBuilder().setQuery(query)))
+                .setRequests(Requests.newBuilder().addRequests(request))
                 .build());
     }
 
@@ -104,11 +113,9 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
     public synchronized void onNext(ServerFrame frame) {
         welcome.complete(frame.hasWelcome());
         for (Result result : frame.getResults().getResultsList()) {
-            Consumer<Optional<Long>> receiver = reads.remove(result.getId());
+            Consumer<Optional<Result>> receiver = reads.remove(result.getId());
             if (receiver != null) {
-                receiver.accept(Optional.of(result.getAnswer())
-                        .filter(Answer::hasValue)
-                        .map(answer -> answer.getValue().getValue().getInteger()));
+                receiver.accept(Optional.of(result));
             }
         }
         if (frame.hasNotLeader() || frame.hasSessionEnded() || frame.hasRefused()) {

@@ -71,6 +71,21 @@ final class DataGates implements Gates {
                             "if (change.update() != null) {",
                             "if (change.update() != null && context.revision() % 50 != 0) {")),
             new RedGate(
+                    "dict-ignores-guard",
+                    "model",
+                    "model",
+                    "",
+                    inStateMachine(
+                            "core/EntryApplier.java",
+                            "guards().refusal(command.getGuardsList())",
+                            "guards().refusal(command.hasDict() ? java.util.List.of() : command.getGuardsList())")),
+            new RedGate(
+                    "ttl-ends-early",
+                    "model",
+                    "model",
+                    "",
+                    inStateMachine("dict/DictEditor.java", "deadlineIn(ttl)", "deadlineIn(ttl / 2)")),
+            new RedGate(
                     "append-misplaced",
                     "sequence",
                     "list",

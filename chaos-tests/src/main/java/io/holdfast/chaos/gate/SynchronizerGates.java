@@ -95,6 +95,15 @@ final class SynchronizerGates implements Gates {
                     returnPermits(context, object, after, held.getPermits() - (isLastHolder ? 1 : 0));
                     """)),
             new RedGate(
+                    "waiters-stranded",
+                    "model",
+                    "model",
+                    "",
+                    inStateMachine(
+                            SEMAPHORE,
+                            "write(context, object, serve(context, object, after));",
+                            "write(context, object, end == Waiter.End.TIMED_OUT ? after : serve(context, object, after));")),
+            new RedGate(
                     "notify-lost",
                     "condition",
                     "condition",

@@ -76,7 +76,7 @@ record Recorded<T>(T object, String key, Recorder recorder) {
                     invocation,
                     result.isPresent() ? RecordType.OK : RecordType.FAIL,
                     result.map(Recorded::numbers).orElse(List.of()),
-                    "");
+                    result.orElse(null) instanceof Trial.Seen seen ? seen.difference() : "");
             return result;
         } catch (InterruptedException e) {
             recorder.complete(invocation, RecordType.FAIL, List.of(), "interrupted");
@@ -111,6 +111,8 @@ record Recorded<T>(T object, String key, Recorder recorder) {
             return List.of(number.longValue());
         } else if (result instanceof Boolean flag) {
             return List.of(flag ? 1L : 0L);
+        } else if (result instanceof Trial.Seen seen) {
+            return List.of(seen.hash());
         } else if (result instanceof LockHandle handle) {
             return List.of(handle.token(), handle.ticket());
         } else if (result instanceof Delivery<?> delivery) {

@@ -40,9 +40,13 @@ public final class Worker {
 
     void run() {
         while (!program.isStopping()) {
-            contain(workload::step);
+            step();
             Await.pause(random.nextInt(program.thinkMillis()));
         }
+    }
+
+    void step() {
+        contain(workload::step);
     }
 
     /** Runs the audit, and returns whether it is complete. */

@@ -70,7 +70,7 @@ public final class WorkloadProgram {
     private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
     private volatile boolean stopping;
 
-    private WorkloadProgram(String[] args) throws IOException {
+    WorkloadProgram(String[] args) throws IOException {
         addresses = args[0];
         name = args[1];
         history = new HistoryFile(Path.of(args[2]), name);

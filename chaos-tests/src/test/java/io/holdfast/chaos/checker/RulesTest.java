@@ -72,6 +72,7 @@ class RulesTest {
             sequence | list | 1-2 a append(5); 3-4 a append(6) | 3-6 b read=5 | 5-6 b read=5
             sequence | list | 1-2 a append(5) info | 3-4 b read=5 | 3-4 b read=5,5
             sequence | list | 1-9 a append(5); 1-9 b append(6); 2-3 c read=5 | 4-5 c read=5,6 | 4-5 c read=6,5
+            model | model | 1-2 a expect(5)=5 | 3-4 a expect(6) info | 3-4 a expect(6)=7
             liveness | lock | 1-40 a acquire invoke | 10-20 r run/fault:kill(0) | 5-10 r run/fault:kill(0)
             session | lock | 1-2 a acquire | 10-10 a run/session:lost(1,10000,2000) note | 5-5 a run/session:lost(1,10000,2000) note
             session | lock | 1-2 a acquire; 5-5 a run/session:lost(1,10000,2000) note | 2-4 r run/fault:cut(1) | 2-4 r run/fault:kill(0)
