@@ -75,6 +75,11 @@
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-test-cluster</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
