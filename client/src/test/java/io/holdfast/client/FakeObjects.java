@@ -27,6 +27,7 @@ import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Owner;
+import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Refusal;
@@ -89,6 +90,11 @@ final class FakeObjects implements AutoCloseable {
             this.parameters = parameters;
             this.value = parameters.getValue().getInitial();
         }
+
+        /** Returns whether the session may release this lock. */
+        boolean isHeldBy(FakeCluster.Session session) {
+            return holder == session || (token != 0 && parameters.getLock().getOwnership() == Ownership.OWNERSHIP_NONE);
+        }
     }
 
     FakeObjects(FakeCluster cluster) {
@@ -143,8 +149,14 @@ final class FakeObjects implements AutoCloseable {
             case CONDITION -> waits.condition(session, command);
             case BARRIER -> waits.barrier(session, command);
             case QUEUE -> waits.queue(session, command);
-            // Unlimited permits, because the tests check only what the client records.
-            case SEMAPHORE -> acknowledge(session, command);
+            // Unlimited permits, because the tests check only what the client records. A drain gets two.
+            case SEMAPHORE -> {
+                Reply.Builder reply = acknowledged().getDone().toBuilder();
+                if (command.getSemaphore().hasDrain()) {
+                    reply.getSemaphoreBuilder().getDrainedBuilder().setPermits(2);
+                }
+                done(session, command, reply);
+            }
             default -> cluster.violations.add("not for clients, or not here: " + command);
         }
     }
@@ -231,7 +243,7 @@ final class FakeObjects implements AutoCloseable {
                 long token = command.getLock().getRelease().getToken();
                 if (lock.token == 0) {
                     refuse(session, command, RefusalCode.NOT_HELD);
-                } else if (lock.holder != session) {
+                } else if (!lock.isHeldBy(session)) {
                     refuse(session, command, RefusalCode.HELD_BY_ANOTHER, lock.holder);
                 } else if (token != 0 && token != lock.token) {
                     refuse(session, command, RefusalCode.NOT_HELD);

@@ -31,7 +31,7 @@ final class FakeWaits {
         ConditionCommand operation = command.getCondition();
         FakeObjects.Thing condition = objects.thing(operation.getObject());
         FakeObjects.Thing lock = lockOf(condition);
-        if (lock.holder != session || (operation.getToken() != 0 && operation.getToken() != lock.token)) {
+        if (!lock.isHeldBy(session) || (operation.getToken() != 0 && operation.getToken() != lock.token)) {
             FakeObjects.refuse(session, command, RefusalCode.NOT_HELD);
         } else if (operation.hasWait()) {
             var wait = operation.getWait();

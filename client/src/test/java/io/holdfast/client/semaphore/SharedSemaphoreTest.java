@@ -10,9 +10,11 @@ import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,21 +128,43 @@ class SharedSemaphoreTest {
         cluster.await(() -> released() == 3);
     }
 
-    @Test
-    void release_behindAnUnansweredAcquire_returnsItsPermits() throws Exception {
+    /** Makes calls without reading their replies in between, and checks how many permits the client then holds. */
+    private void assertHoldsAfter(int expected, Function<SharedSemaphore, List<CompletableFuture<?>>> calls)
+            throws Exception {
         BlockingQueue<Runnable> replies = new LinkedBlockingQueue<>();
         client.close();
         client = cluster.client().callbackExecutor(replies::add).connect();
         SharedSemaphore semaphore = client.semaphore("semaphore", 3);
-        CompletableFuture<?> all = CompletableFuture.allOf(
-                semaphore.acquireAsync(2), semaphore.acquireAsync(1), semaphore.releaseAsync(1));
+        List<CompletableFuture<?>> all = calls.apply(semaphore);
         semaphore.release(1);
-        while (!all.isDone()) {
+        while (!all.stream().allMatch(CompletableFuture::isDone)) {
             replies.take().run();
         }
         loseTheSession();
-        assertThatThrownBy(() -> semaphore.release(3))
+        assertThatThrownBy(() -> semaphore.release(9))
                 .isInstanceOf(LeaseLostException.class)
-                .hasMessageStartingWith("1 permit(s)");
+                .hasMessageStartingWith(expected + " permit(s)");
+    }
+
+    @Test
+    void release_behindAnUnansweredAcquire_returnsItsPermits() throws Exception {
+        assertHoldsAfter(1, it -> List.of(it.acquireAsync(2), it.acquireAsync(1), it.releaseAsync(1)));
+    }
+
+    @Test
+    void release_behindARefusedAcquire_returnsThePermitsOfTheNext() throws Exception {
+        assertHoldsAfter(1, it -> List.of(it.guardedBy(new Guard(1, 99)).acquireAsync(1), it.acquireAsync(2)));
+    }
+
+    @Test
+    void release_behindARefusedRelease_returnsThePermitsThatItLeft() throws Exception {
+        assertHoldsAfter(
+                1,
+                it -> List.of(it.acquireAsync(2), it.guardedBy(new Guard(1, 99)).releaseAsync(2)));
+    }
+
+    @Test
+    void release_behindAnUnansweredDrain_returnsItsPermits() throws Exception {
+        assertHoldsAfter(1, it -> List.of(it.drainPermitsAsync()));
     }
 }

@@ -110,10 +110,7 @@ public final class CommandExecutor {
     /** Executes a command and returns its result. */
     public <T extends @Nullable Object> T execute(TypedCommand<T> command) {
         return command.reader()
-                .apply(session()
-                        .submit(pending(command), false)
-                        .awaitUninterruptibly()
-                        .reply());
+                .apply(submit(command, false).awaitUninterruptibly().reply());
     }
 
     /**
@@ -134,7 +131,7 @@ public final class CommandExecutor {
     /** Executes a command without blocking. */
     public <T extends @Nullable Object> CompletableFuture<T> executeAsync(TypedCommand<T> command) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        PendingRequest pending = session().submit(pending(command), true);
+        PendingRequest pending = submit(command, true);
         pending.onCompletion(completion -> context.callbacks().complete(future, completion::reply, command.reader()));
         return future;
     }
@@ -143,7 +140,7 @@ public final class CommandExecutor {
      * Sends a command. The returned task waits for its completion, and throws an exception if the cluster refuses it.
      */
     public Runnable begin(TypedCommand<?> command) {
-        PendingRequest pending = session().submit(pending(command), false);
+        PendingRequest pending = submit(command, false);
         return () -> pending.awaitUninterruptibly().reply();
     }
 
@@ -217,7 +214,9 @@ public final class CommandExecutor {
 
     private <T extends @Nullable Object> PendingWait<T> begin(WaitCommand<T> wait, boolean async) {
         Session session = session();
-        PendingRequest pending = pending(wait);
+        Command.Builder command = guarded(wait.command());
+        PendingRequest pending = wait.mayPark() ? PendingRequest.waiting(command) : PendingRequest.command(command);
+        record(pending, wait.recorder(), session);
         PendingWait<T> pendingWait = new PendingWait<>(wait, session, pending, keeper, context.callbacks());
         session.submitWait(pending, async); // last, because a wait that was submitted must be awaited or abandoned
         return pendingWait;
@@ -230,13 +229,17 @@ public final class CommandExecutor {
         return only == null ? keeper.session() : only;
     }
 
-    private PendingRequest pending(TypedCommand<?> command) {
-        return PendingRequest.command(guarded(command.command()));
+    private PendingRequest submit(TypedCommand<?> command, boolean async) {
+        Session session = session();
+        PendingRequest pending = PendingRequest.command(guarded(command.command()));
+        record(pending, command.recorder(), session);
+        return session.submit(pending, async);
     }
 
-    private PendingRequest pending(WaitCommand<?> wait) {
-        Command.Builder command = guarded(wait.command());
-        return wait.mayPark() ? PendingRequest.waiting(command) : PendingRequest.command(command);
+    private static void record(PendingRequest pending, @Nullable Recorder recorder, Session session) {
+        if (recorder != null) {
+            pending.recordWith(completion -> recorder.record(completion, session));
+        }
     }
 
     private Command.Builder guarded(Command.Builder command) {

@@ -85,6 +85,7 @@ record PendingWait<T extends @Nullable Object>(
 
     /** Returns the result. A wait that this client has cancelled counts as a timeout. */
     private T read(Completion completion) {
+        pending.record(completion);
         return completion.isCancelled() ? command.timedOut() : read(completion.reply());
     }
 

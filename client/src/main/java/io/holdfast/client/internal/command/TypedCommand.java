@@ -12,5 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command the command, in which only the operation is set
  * @param reader converts the reply; runs in the thread that receives the result, never on the transport's thread
+ * @param recorder records the effect on what the client holds
  */
-public record TypedCommand<T extends @Nullable Object>(Command.Builder command, Function<Reply, T> reader) {}
+public record TypedCommand<T extends @Nullable Object>(
+        Command.Builder command,
+        Function<Reply, T> reader,
+        @Nullable Recorder recorder) {
+    /** Creates a command whose result the client does not record. */
+    public TypedCommand(Command.Builder command, Function<Reply, T> reader) {
+        this(command, reader, null);
+    }
+}

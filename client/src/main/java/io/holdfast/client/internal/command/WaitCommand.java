@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param reader converts the reply of a success in a session
  * @param giveBack returns a result that nobody waits for; may run on the transport's thread and must not block
  * @param withdrawn runs if the caller gives up before the command is sent, in the thread that gives up
+ * @param recorder records the effect on what the client holds
  */
 public record WaitCommand<T extends @Nullable Object>(
         Command.Builder command,
@@ -27,7 +28,8 @@ public record WaitCommand<T extends @Nullable Object>(
         T timedOut,
         BiFunction<Reply, Session, T> reader,
         @Nullable BiConsumer<T, Session> giveBack,
-        @Nullable Runnable withdrawn) {
+        @Nullable Runnable withdrawn,
+        @Nullable Recorder recorder) {
     /** Timeout of a command that waits without a time limit. */
     public static final long UNBOUNDED = -1;
 
@@ -42,7 +44,8 @@ public record WaitCommand<T extends @Nullable Object>(
         if (timeoutNanos != UNBOUNDED) {
             setTimeout.accept(timeoutNanos);
         }
-        return new WaitCommand<>(command.get(), policy, timeoutNanos, false, (reply, session) -> true, null, null);
+        return new WaitCommand<>(
+                command.get(), policy, timeoutNanos, false, (reply, session) -> true, null, null, null);
     }
 
     /** Returns this wait with another result, which cannot be returned. */
@@ -53,7 +56,7 @@ public record WaitCommand<T extends @Nullable Object>(
     /** Returns this wait with another result. */
     public <R extends @Nullable Object> WaitCommand<R> reading(
             R none, BiFunction<Reply, Session, R> result, @Nullable BiConsumer<R, Session> unwanted) {
-        return new WaitCommand<>(command, policy, timeoutNanos, none, result, unwanted, withdrawn);
+        return new WaitCommand<>(command, policy, timeoutNanos, none, result, unwanted, withdrawn, recorder);
     }
 
     /** Returns this wait with the result null. */
@@ -63,7 +66,12 @@ public record WaitCommand<T extends @Nullable Object>(
 
     /** Returns this wait with a task for its withdrawal. */
     public WaitCommand<T> whenWithdrawn(Runnable task) {
-        return new WaitCommand<>(command, policy, timeoutNanos, timedOut, reader, giveBack, task);
+        return new WaitCommand<>(command, policy, timeoutNanos, timedOut, reader, giveBack, task, recorder);
+    }
+
+    /** Returns this wait with a recorder. */
+    public WaitCommand<T> recordedBy(Recorder task) {
+        return new WaitCommand<>(command, policy, timeoutNanos, timedOut, reader, giveBack, withdrawn, task);
     }
 
     /** Returns whether the cluster can park the command. */

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.semaphore;
 
+import io.holdfast.client.errors.SessionLostException;
+import io.holdfast.client.internal.command.Recorder;
+import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The permits that the sessions of a client hold, for each semaphore whose permits have an owner. All instances of a
@@ -16,102 +19,103 @@ import java.util.concurrent.CompletableFuture;
  * releases them later. Without this record, the cluster would then add permits that do not exist.
  */
 public final class HeldPermits {
-    private final Map<Long, Map<Session, Long>> held = new HashMap<>();
-    private final UnansweredPermits unanswered = new UnansweredPermits();
+    private final PermitCounts<Session> held = new PermitCounts<>();
+    /** The part of the held permits that releases without an outcome return. */
+    private final PermitCounts<Session> reserved = new PermitCounts<>();
 
-    /** Registers an acquire that is about to be sent, and whose caller does not wait for the reply. */
-    UnansweredPermits.Acquire asking(long semaphore, long permits) {
-        return unanswered.add(semaphore, permits);
+    synchronized void took(long revision, long semaphore, Session session, long permits) {
+        held.apply(revision, semaphore, session, permits);
     }
 
-    /** Records the grant of such an acquire in one step, so that a release finds either the acquire or its permits. */
-    synchronized void took(
-            UnansweredPermits.Acquire asked, long semaphore, Session session, long permits, long revision) {
-        ended(asked);
-        took(semaphore, session, permits);
-        asked.grant.complete(new UnansweredPermits.Grant(revision, returned -> gaveBack(semaphore, session, returned)));
-    }
-
-    void ended(UnansweredPermits.Acquire asked) {
-        unanswered.remove(asked);
-    }
-
-    synchronized void took(long semaphore, Session session, long permits) {
-        held.computeIfAbsent(semaphore, absent -> new HashMap<>()).merge(session, permits, Long::sum);
-    }
-
-    /** Removes permits that were returned. */
+    /** Removes permits that the client returns in the background. */
     synchronized void gaveBack(long semaphore, Session session, long permits) {
-        Map<Session, Long> sessions = held.get(semaphore);
-        if (sessions != null) {
-            take(sessions, session, permits);
-            if (sessions.isEmpty()) {
-                held.remove(semaphore);
-            }
-        }
+        held.remove(semaphore, session, permits);
     }
 
-    /**
-     * Removes the permits that are about to be released. Begins with those of current sessions, followed by those of
-     * lost ones, and by those of unanswered acquires.
-     *
-     * @param released gets the revision of the release if it succeeds
-     */
-    synchronized Returning returning(long semaphore, long permits, CompletableFuture<Long> released) {
-        Map<Session, Long> sessions = held.getOrDefault(semaphore, Map.of());
-        Map<Session, Long> current = new HashMap<>();
-        long left = permits;
-        for (Session session : List.copyOf(sessions.keySet())) {
-            if (session.state() != SessionState.LOST) {
-                long taken = take(sessions, session, left);
-                current.put(session, taken);
-                left -= taken;
-            }
-        }
-        Map<Session, Long> expired = new HashMap<>();
-        for (Session session : List.copyOf(sessions.keySet())) {
-            if (session.state() == SessionState.LOST) {
-                long taken = take(sessions, session, left);
-                expired.put(session, taken);
-                left -= taken;
-            }
-        }
-        if (sessions.isEmpty()) {
-            held.remove(semaphore);
-        }
-        unanswered.claim(semaphore, left, released);
-        return new Returning(current, expired);
+    /** Reserves the permits for a release. Begins with those of the current session, followed by those of lost ones. */
+    synchronized Release release(long semaphore, long permits) {
+        Release release = new Release(semaphore, permits);
+        long left = release.reserve(permits, false);
+        release.reserve(left, true);
+        return release;
     }
 
-    /** Adds permits again whose release has failed. */
-    synchronized void undo(long semaphore, Returning refused) {
-        refused.current().forEach((session, permits) -> took(semaphore, session, permits));
-        refused.expired().forEach((session, permits) -> took(semaphore, session, permits));
-    }
+    /** One release. It can also return permits that are granted before it takes effect, or add new ones. */
+    final class Release implements Recorder {
+        private final long semaphore;
+        private final long permits;
+        private final Map<Session, Long> shares = new HashMap<>();
+        private @Nullable Session current;
+        private long lost;
 
-    /**
-     * The permits of one release.
-     *
-     * @param current the permits of sessions that are alive, which the release returns
-     * @param expired the permits of lost sessions, which the cluster has already returned
-     */
-    record Returning(Map<Session, Long> current, Map<Session, Long> expired) {
-        static final Returning NOTHING = new Returning(Map.of(), Map.of());
+        private Release(long semaphore, long permits) {
+            this.semaphore = semaphore;
+            this.permits = permits;
+        }
 
-        /** Returns the number of permits that the cluster has already returned. */
+        private long reserve(long wanted, boolean ofLostSessions) {
+            long left = wanted;
+            for (Map.Entry<Session, Long> holder : held.of(semaphore).entrySet()) {
+                Session session = holder.getKey();
+                long share = Math.min(
+                        left, holder.getValue() - reserved.of(semaphore).getOrDefault(session, 0L));
+                if (share > 0 && (session.state() == SessionState.LOST) == ofLostSessions) {
+                    shares.merge(session, share, Long::sum);
+                    reserved.add(semaphore, session, share);
+                    left -= share;
+                    if (ofLostSessions) {
+                        lost += share;
+                    } else {
+                        current = session;
+                    }
+                }
+            }
+            return left;
+        }
+
+        /** Returns the session that must release its permits, because another one would add new ones. */
+        @Nullable
+        Session session() {
+            return current;
+        }
+
+        /** Returns the number of permits that the cluster has already returned with their sessions. */
         long lost() {
-            return expired.values().stream().mapToLong(Long::longValue).sum();
+            return lost;
         }
-    }
 
-    private static long take(Map<Session, Long> from, Session session, long permits) {
-        long before = from.getOrDefault(session, 0L);
-        long taken = Math.min(before, permits);
-        if (taken == before) {
-            from.remove(session);
-        } else if (taken > 0) {
-            from.put(session, before - taken);
+        /** Returns the number of permits in the command. */
+        long sent() {
+            return permits - lost;
         }
-        return taken;
+
+        @Override
+        public void record(Completion completion, Session session) {
+            synchronized (HeldPermits.this) {
+                try {
+                    held.apply(completion.reply().getRevision(), semaphore, session, -sent());
+                } catch (SessionLostException e) { // the end of the session returns the permits
+                    held.remove(semaphore, session, sent());
+                } catch (RuntimeException refusal) {
+                    end(false);
+                    return;
+                }
+                if (current != null) {
+                    reserved.remove(semaphore, current, Objects.requireNonNullElse(shares.remove(current), 0L));
+                }
+                end(true); // the shares of lost sessions
+            }
+        }
+
+        /** Ends the reservation, and removes the reserved permits from the record if they were returned. */
+        void end(boolean isReturned) {
+            synchronized (HeldPermits.this) {
+                shares.forEach((session, share) -> {
+                    reserved.remove(semaphore, session, share);
+                    held.remove(semaphore, session, isReturned ? share : 0);
+                });
+                shares.clear();
+            }
+        }
     }
 }

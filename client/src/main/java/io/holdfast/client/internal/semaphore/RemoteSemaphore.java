@@ -79,7 +79,7 @@ public final class RemoteSemaphore extends RemoteObject<SemaphoreInfo> implement
 
     @Override
     public CompletableFuture<@Nullable Void> acquireAsync(int permits) {
-        return requests.acquireAsync(permits);
+        return executor.awaitAsync(requests.acquire(permits));
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class RemoteSemaphore extends RemoteObject<SemaphoreInfo> implement
 
     @Override
     public CompletableFuture<Boolean> tryAcquireAsync(int permits, Duration timeout) {
-        return requests.tryAcquireAsync(permits, Timeouts.nanos(timeout));
+        return executor.awaitAsync(requests.tryAcquire(permits, Timeouts.nanos(timeout)));
     }
 
     @Override

@@ -48,6 +48,7 @@ public final class PendingRequest extends CompletableFuture<Completion> implemen
     private final AtomicLong number = new AtomicLong(UNSENT);
     private final AtomicBoolean inWindow = new AtomicBoolean(true);
     private volatile @Nullable Request request;
+    private volatile @Nullable Consumer<Completion> recorder;
     /**
      * Time of submission. This field and the size are written before the request is added to the outbox, which
      * publishes them to the sending thread.
@@ -152,8 +153,42 @@ public final class PendingRequest extends CompletableFuture<Completion> implemen
         thenAccept(task);
     }
 
+    /** Sets a task that gets the completion before any caller. The request must not be submitted yet. */
+    public void recordWith(Consumer<Completion> task) {
+        recorder = task;
+    }
+
+    /** Runs that task, unless it has already run without an error. */
+    public void record(Completion completion) {
+        Consumer<Completion> task = recorder == null ? null : takeRecorder();
+        if (task != null) {
+            try {
+                task.accept(completion);
+            } catch (Throwable e) {
+                recorder = task;
+                throw e;
+            }
+        }
+    }
+
+    private synchronized @Nullable Consumer<Completion> takeRecorder() {
+        Consumer<Completion> task = recorder;
+        recorder = null;
+        return task;
+    }
+
+    /** Records the completion as soon as it arrives. */
+    void arrived(Completion completion) {
+        try {
+            record(completion);
+        } catch (Throwable e) {
+            // Memory is exhausted, for example. The request must complete, and a caller that waits records it again.
+        }
+    }
+
     @Override
     public boolean complete(Completion completion) {
+        arrived(completion);
         boolean first = super.complete(completion);
         Thread thread = waiting;
         if (thread != null) {

@@ -208,13 +208,16 @@ public final class Session {
 
     /** Accepts a returnable outcome, unless the session ends without it. Its request then fails with the session. */
     private void accept(long sequence, Completion.CommandOutcome outcome, List<Runnable> acknowledged) {
+        PendingRequest pending;
         synchronized (received) {
-            PendingRequest pending = received.isSealed() ? null : inFlight.removeCommand(sequence);
-            if (pending != null) {
-                acknowledge(sequence, true);
-                acknowledged.add(() -> pending.complete(outcome));
+            pending = received.isSealed() ? null : inFlight.removeCommand(sequence);
+            if (pending == null) {
+                return;
             }
+            acknowledge(sequence, true);
+            acknowledged.add(() -> pending.complete(outcome));
         }
+        pending.arrived(outcome); // now, because later outcomes of the frame complete before this one
     }
 
     private void acknowledge(long sequence, boolean isReturnable) {
