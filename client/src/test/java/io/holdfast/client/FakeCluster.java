@@ -157,6 +157,15 @@ public final class FakeCluster implements AutoCloseable {
         locked(() -> mute = false);
     }
 
+    /** Keeps the results of a client back. After the delay, they are sent when its next request arrives. */
+    public void delayResults(HoldfastClient client, boolean delay) {
+        locked(() -> {
+            Session session = sessions.get(client.sessionId());
+            session.delays = delay;
+            session.keepsResults |= delay;
+        });
+    }
+
     public void ignoreKeepAlives(boolean ignore) {
         locked(() -> deafToKeepAlives = ignore);
     }
@@ -420,6 +429,8 @@ public final class FakeCluster implements AutoCloseable {
         /** The last command that the last Welcome contained. */
         private long receivedAtWelcome;
 
+        private boolean delays;
+        private boolean keepsResults;
         private long lastSequence;
         private final Results.Builder results = Results.newBuilder();
         private StreamObserver<ServerFrame> out;
@@ -488,7 +499,7 @@ public final class FakeCluster implements AutoCloseable {
         }
 
         private void flush() {
-            if (results.getResultsCount() > 0) {
+            if (results.getResultsCount() > 0 && !keepsResults) {
                 ServerFrame frame = ServerFrame.newBuilder().setResults(results).build();
                 results.clear();
                 tell(frame);
@@ -507,6 +518,8 @@ public final class FakeCluster implements AutoCloseable {
         }
 
         private void breakStream() {
+            results.clear();
+            delays = false;
             if (out != null) {
                 out.onError(
                         Status.UNAVAILABLE.withDescription("broken by the test").asRuntimeException());
@@ -540,6 +553,7 @@ public final class FakeCluster implements AutoCloseable {
         }
 
         private void request(Request request) {
+            keepsResults = delays;
             if (request.hasQuery()) {
                 if (!mute) {
                     Query query = request.getQuery();

@@ -10,6 +10,7 @@ import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.protocol.v1.Command;
@@ -29,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The reply to the wait grants the lock. So the client does not cancel the wait by itself: it could not know whether
  * it holds the lock.
  *
- * <p>The wait can be sent behind an acquire whose reply the client has not read. It then adopts that grant, before or
- * after its own end, because several threads read replies.
+ * <p>The wait can be sent behind an acquire or another wait whose grant has not arrived. It then takes that grant from
+ * {@link OpenReleases}, whose monitor guards all changes of its state.
  */
-final class ConditionAwait {
+final class ConditionAwait implements OpenReleases.Release {
     private final SharedMutex facade;
     private final LockRequests lock;
+    private final OpenReleases open;
     private final long owner;
     /** True if the client knew the hold when the call began. */
     private final boolean knewHold;
@@ -47,15 +49,24 @@ final class ConditionAwait {
      */
     private volatile @Nullable LockHold holding;
 
-    /** The handles of holds that the wait has got back, and that no acquire has returned. Guarded by this. */
+    /** The handles of holds that the wait has got back, and that no acquire has returned. */
     private final Deque<RemoteLockHandle> unclaimed = new ArrayDeque<>(0);
-    /** Applies the failure or the cancellation of the wait to a grant that is adopted after it. */
-    private volatile @Nullable Runnable ending;
+
+    private long position;
+    private boolean isOpen;
+    /** True if the command names no token, and its outcome has not arrived, so that it may have released any grant. */
+    private boolean takesGrants;
+    /** A grant of a lock without an owner that came either before the wait, or because of it. */
+    private volatile @Nullable LockHold doubtful;
+
+    private boolean isOver;
+    private boolean isAbandoned;
 
     ConditionAwait(SharedMutex facade, LockRequests lock) {
         LockHold current = lock.followingWait();
         this.facade = facade;
         this.lock = lock;
+        this.open = lock.heldLocks().openReleases();
         this.holding = current;
         this.knewHold = current != null;
         this.owner = current == null ? lock.owner() : current.owner();
@@ -93,33 +104,132 @@ final class ConditionAwait {
                 timeoutNanos,
                 wait::setTimeoutNanos,
                 () -> Command.newBuilder().setCondition(command(condition).setWait(wait)));
-        synchronized (lock.heldLocks().unanswered()) {
-            LockHold held = holding != null ? holding : lock.followingWait(); // a grant may have been read meanwhile
+        synchronized (open) {
+            LockHold known = holding;
+            takesGrants = known == null || !known.isOwned();
+            isOpen = takesGrants || lock.isReentrant();
+            position = isOpen ? open.add(lock.keyOf(owner), this) : open.position();
+            LockHold held = known != null ? known : lock.followingWait(); // a grant may have arrived meanwhile
             if (held != null) {
                 suspend(held);
             }
-            lock.passUnansweredTo(this, held != null);
         }
         return command.reading(
-                reader.apply(ConditionWoken.getDefaultInstance()), // not used, because the reply reports a timeout
-                (reply, session) -> {
-                    ConditionWoken woken = reply.getCondition().getWoken();
-                    woken(woken, session);
-                    return reader.apply(woken);
-                },
-                (woken, session) -> giveBack());
+                        reader.apply(ConditionWoken.getDefaultInstance()), // not used: the reply reports a timeout
+                        (reply, session) -> reader.apply(reply.getCondition().getWoken()),
+                        (woken, session) -> giveBack())
+                .recordedBy(this::record);
     }
 
     private void suspend(LockHold held) {
-        if (holding == null) {
+        if (held != holding) {
             token = held.token();
         }
         held.beginWait();
         lock.heldLocks().remove(held);
         holding = held;
+        if (isAbandoned) {
+            releaseHandles();
+        }
     }
 
-    private synchronized void woken(ConditionWoken woken, Session session) {
+    @Override
+    public boolean takes(LockHold granted, boolean isImmediate) {
+        if (!takesGrants) {
+            return false;
+        }
+        takeDoubtful();
+        LockHold held = holding;
+        if (held == null && !granted.isOwned() && !isImmediate) {
+            doubt(granted);
+            return true;
+        }
+        if (held != null && isImmediate && granted.token() > token) {
+            lock.heldLocks().replaced(held);
+        } else if (held != null && granted.isOwned() && granted.token() < token) {
+            keepLock(); // a reconnect has reversed the two grants
+        } else if (held != null) {
+            return false;
+        }
+        suspend(granted);
+        return true;
+    }
+
+    /**
+     * Asks the cluster whether the wait has released a grant. Without an owner, it may have released the grant of
+     * another client instead, which the earlier command waited for.
+     */
+    private void doubt(LockHold granted) {
+        doubtful = granted;
+        CompletableFuture<?> unused = lock.executor()
+                .queryAsync(lock.isCurrent(granted.token()))
+                .thenAccept(isCurrent -> {
+                    synchronized (open) {
+                        if (doubtful == granted && isCurrent) {
+                            takesGrants = false;
+                            offerToLaterCommands(granted);
+                        } else if (doubtful == granted) {
+                            takeDoubtful();
+                        }
+                    }
+                });
+    }
+
+    /** Handles the end of the doubtful grant. The wait has released it, unless another call of this client has. */
+    private void takeDoubtful() {
+        LockHold ended = doubtful;
+        doubtful = null;
+        if (ended != null && ended.isKept() && isOver) {
+            lock.heldLocks().replaced(ended);
+        } else if (ended != null && ended.isKept()) {
+            suspend(ended);
+        }
+    }
+
+    private void offerToLaterCommands(@Nullable LockHold held) {
+        if (held != null && held.isKept()) {
+            open.offer(lock.keyOf(owner), position, held, false);
+        }
+    }
+
+    @Override
+    public @Nullable RemoteLockHandle join(LockAcquired acquired) {
+        LockHold held = holding;
+        long granted = acquired.getToken();
+        if (held == null || (token == LockRequests.ANY_GRANT ? granted > held.token() : granted != token)) {
+            return null;
+        }
+        RemoteLockHandle handle = unclaimed.poll();
+        if (handle == null) {
+            handle = held.handleFor(facade, 0, lock);
+        }
+        handle.requestedAt(acquired.getTicket());
+        if (isAbandoned) {
+            handle.giveBack();
+        }
+        return handle;
+    }
+
+    private void record(Completion completion, Session session) {
+        synchronized (open) {
+            if (completion.isWithdrawn() && isAbandoned) {
+                close(true); // the caller also gives up a grant that is on its way
+                return;
+            }
+            try {
+                completion.reply();
+            } catch (RuntimeException e) {
+                recordFailure(e);
+                return;
+            }
+            woken(completion.reply().getCondition().getWoken(), session);
+        }
+    }
+
+    private void woken(ConditionWoken woken, Session session) {
+        takeDoubtful();
+        isOver = true;
+        takesGrants = false;
         LockHold held = holding;
         if (held == null) {
             held = lock.held(owner, woken.getToken(), session);
@@ -131,49 +241,60 @@ final class ConditionAwait {
         for (int holds = held.holds(); holds < woken.getHoldCount(); holds++) {
             unclaimed.add(held.handleFor(facade, 0, lock));
         }
-    }
-
-    /** Returns the handle for an acquire that was sent before the wait, or null if its grant is a later one. */
-    @Nullable
-    RemoteLockHandle adopt(long tag, LockAcquired acquired, Session session) {
-        RemoteLockHandle handle = join(tag, acquired, session);
-        Runnable ended = ending;
-        if (handle != null && ended != null) {
-            ended.run();
+        offerToLaterCommands(held);
+        close(!unclaimed.isEmpty());
+        if (isAbandoned) {
+            releaseHandles();
         }
-        return handle;
     }
 
-    private synchronized @Nullable RemoteLockHandle join(long tag, LockAcquired acquired, Session session) {
-        LockHold held = holding;
-        if (held == null) {
-            held = lock.held(tag, acquired.getToken(), session);
-            // After a failure, an acquire that had to wait was most likely granted later, so its lock stays usable.
-            if (ending == null || acquired.getTicket() == acquired.getToken()) {
-                suspend(held);
+    /** Applies what the failure says about the lock, unless the end of the wait is already recorded. */
+    private void recordFailure(Throwable e) {
+        synchronized (open) {
+            if (isOver) {
+                return;
             }
-            token = acquired.getToken();
-            holding = held;
-        } else if (token != LockRequests.ANY_GRANT
-                ? acquired.getToken() != token
-                : acquired.getToken() > held.token()) {
-            return null;
+            isOver = true;
+            takesGrants = false;
+            close(false);
+            if (isAbandoned || leavesLockUnknown(e)) {
+                return;
+            }
+            boolean isLost = (e instanceof PermissionDeniedException denied && denied.hasWaited())
+                    || e instanceof SessionLostException
+                    || e instanceof ClientClosedException
+                    || (e instanceof IllegalMonitorStateException && knewHold); // otherwise it came before the grant
+            if (!isLost) {
+                offerToLaterCommands(doubtful);
+                doubtful = null;
+            }
+            settle(!isLost, e);
         }
-        RemoteLockHandle handle = unclaimed.poll();
-        if (handle == null) {
-            return held.handleFor(facade, acquired.getTicket(), lock);
+    }
+
+    private void close(boolean expectsGrants) {
+        if (isOpen && expectsGrants) {
+            lock.closeLater(lock.keyOf(owner), position);
+        } else if (isOpen) {
+            open.remove(lock.keyOf(owner), position);
         }
-        handle.requestedAt(acquired.getTicket());
-        return handle;
+        isOpen = false;
     }
 
     /**
      * Releases the lock and its handles, because nobody waits for it any more. If the wait was not sent, the lock is
-     * still held, and is released now. Otherwise the cluster refuses that, and this method is called again when the
-     * lock is granted.
+     * still held, and is released now. Otherwise the cluster refuses that, and the lock is released when it is granted.
      */
     void giveBack() {
-        ending = this::giveBack;
+        synchronized (open) {
+            if (!isAbandoned) {
+                isAbandoned = true;
+                releaseHandles();
+            }
+        }
+    }
+
+    private void releaseHandles() {
         LockHold held = holding;
         if (held != null) {
             held.handles().forEach(RemoteLockHandle::giveBack);
@@ -183,9 +304,9 @@ final class ConditionAwait {
 
     /** Handles the failure of a wait, and may ask the cluster for that. Returns the exception for the caller. */
     RuntimeException failed(RuntimeException e) {
-        rememberFailure(e);
+        recordFailure(e);
         if (!leavesLockUnknown(e)) {
-            return failedClearly(e);
+            return knewHold ? refused(e) : e;
         }
         try {
             settle(lock.executor().query(lock.isCurrent(token)), e);
@@ -197,9 +318,9 @@ final class ConditionAwait {
 
     /** Handles the failure of a wait like {@link #failed}, without blocking. */
     CompletableFuture<RuntimeException> failedAsync(RuntimeException e) {
-        rememberFailure(e);
+        recordFailure(e);
         if (!leavesLockUnknown(e)) {
-            return CompletableFuture.completedFuture(failedClearly(e));
+            return CompletableFuture.completedFuture(knewHold ? refused(e) : e);
         }
         return lock.executor().queryAsync(lock.isCurrent(token)).handle((isCurrent, unanswered) -> {
             if (unanswered == null) {
@@ -211,47 +332,26 @@ final class ConditionAwait {
         });
     }
 
-    /** Handles an interrupt before the wait was sent. */
-    void withdrawn() {
-        ending = this::keepLock;
-        keepLock();
-    }
-
-    private void rememberFailure(RuntimeException e) {
-        ending = () -> {
-            CompletableFuture<?> unused = failedAsync(e);
-        };
-    }
-
     /**
      * Handles an error in the caller's thread. A stack overflow is provoked before the wait is sent. After any other
      * error, the wait may have released the lock.
      */
     void broken(Error e) {
-        ending = () -> broken(e);
         if (e instanceof StackOverflowError) {
-            keepLock();
-        } else {
+            recordFailure(e);
+            return;
+        }
+        synchronized (open) {
+            isAbandoned = true;
             giveUp(e);
+            close(true);
         }
     }
 
     /** Returns whether the cluster reports this failure both before and after a wait has released the lock. */
-    private boolean leavesLockUnknown(RuntimeException e) {
-        return holding != null && (e instanceof ObjectDeletedException || e instanceof ServerFaultException);
-    }
-
-    private RuntimeException failedClearly(RuntimeException e) {
-        boolean isLost = (e instanceof PermissionDeniedException denied && denied.hasWaited())
-                || e instanceof SessionLostException
-                || e instanceof ClientClosedException
-                || e instanceof IllegalMonitorStateException;
-        if (e instanceof IllegalMonitorStateException && !knewHold) {
-            keepLock(); // the wait came before the grant that it has adopted
-            return e;
-        }
-        settle(!isLost, e);
-        return refused(e);
+    private boolean leavesLockUnknown(Throwable e) {
+        return (holding != null || doubtful != null)
+                && (e instanceof ObjectDeletedException || e instanceof ServerFaultException);
     }
 
     private void settle(boolean isHeld, Throwable failure) {
@@ -275,10 +375,13 @@ final class ConditionAwait {
 
     /** Marks the lock as held again, because the wait did not begin. */
     private void keepLock() {
-        LockHold held = holding;
-        if (held != null) {
-            held.resume();
-            lock.heldLocks().add(held);
+        synchronized (open) {
+            LockHold held = holding;
+            if (held != null && held.holds() > 0) {
+                held.resume();
+                lock.heldLocks().add(held);
+                offerToLaterCommands(held);
+            }
         }
     }
 

@@ -24,7 +24,7 @@ public final class HeldLocks {
      */
     private final Set<LockHold> unowned = Collections.newSetFromMap(new WeakHashMap<>());
 
-    private final UnansweredAcquires unanswered = new UnansweredAcquires();
+    private final OpenReleases openReleases = new OpenReleases();
 
     /**
      * Key of a lock and an owner. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
@@ -43,8 +43,8 @@ public final class HeldLocks {
         }
     }
 
-    UnansweredAcquires unanswered() {
-        return unanswered;
+    OpenReleases openReleases() {
+        return openReleases;
     }
 
     /** Returns the hold that a grant belongs to: the existing one with the same token, or the new one. */
@@ -76,11 +76,17 @@ public final class HeldLocks {
         }
     }
 
-    /** Returns the newest grant of a lock without an owner, or null if there is none or it is known to be lost. */
+    /** Ends a hold, because the lock has been granted again. */
+    void replaced(LockHold older) {
+        older.lose(older.token(), "Another caller has released it.");
+        remove(older);
+    }
+
+    /** Returns the newest grant of a lock without an owner, or null if there is none or it is known to end. */
     @Nullable
     LockHold unowned(long lock) {
         synchronized (unowned) {
-            return newest(unowned, lock).filter(LockHold::isHeld).orElse(null);
+            return newest(unowned, lock).filter(LockHold::isKept).orElse(null);
         }
     }
 

@@ -86,6 +86,11 @@ final class LockHold {
         return phase == Phase.HELD && !isLost();
     }
 
+    /** Returns whether the owner holds the lock, and has not begun to release its last hold. */
+    synchronized boolean isKept() {
+        return isHeld() && handles.stream().anyMatch(RemoteLockHandle::isUnreleased);
+    }
+
     synchronized RemoteLockHandle handleFor(SharedMutex facade, long ticket, LockRequests requests) {
         RemoteLockHandle handle = new RemoteLockHandle(facade, this, ticket, requests);
         handles.push(handle);

@@ -19,8 +19,9 @@ import io.holdfast.protocol.v1.LockAcquired;
 import io.holdfast.protocol.v1.LockCommand;
 import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.LockRelease;
+import io.holdfast.protocol.v1.Reply;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,10 @@ final class LockRequests {
         return object;
     }
 
+    boolean isReentrant() {
+        return reentrant;
+    }
+
     HeldLocks heldLocks() {
         return heldLocks;
     }
@@ -121,82 +126,55 @@ final class LockRequests {
 
     WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos) {
         long tag = owner();
-        return acquire(tag, timeoutNanos, (acquired, session) -> handle(facade, tag, acquired, session));
-    }
-
-    /** Sends an acquire without blocking. The caller can send further commands of the lock before it is answered. */
-    CompletableFuture<@Nullable LockHandle> acquireAsync(SharedMutex facade, long timeoutNanos) {
-        long tag = owner();
-        UnansweredAcquires unanswered = heldLocks.unanswered();
-        UnansweredAcquires.Acquire sent = unanswered.add(acquiresOf(tag));
-        try {
-            CompletableFuture<@Nullable LockHandle> result = executor.awaitAsync(
-                    acquire(tag, timeoutNanos, (acquired, session) -> answered(sent, facade, tag, acquired, session)));
-            sent.result = result;
-            CompletableFuture<?> unused = result.whenComplete((handle, error) -> unanswered.remove(sent));
-            return result;
-        } catch (Throwable e) {
-            unanswered.remove(sent);
-            throw e;
-        }
-    }
-
-    private RemoteLockHandle answered(
-            UnansweredAcquires.Acquire sent, SharedMutex facade, long tag, LockAcquired acquired, Session session) {
-        // Without an owner, a later command may have released the grant of another client, which this acquire waited
-        // for.
-        boolean isReleasable = owned || acquired.getTicket() == acquired.getToken();
-        ConditionAwait waiting;
-        synchronized (heldLocks.unanswered()) {
-            heldLocks.unanswered().remove(sent);
-            waiting = isReleasable ? sent.waiting : null;
-            if (waiting == null) {
-                RemoteLockHandle handle = handle(facade, tag, acquired, session);
-                if (isReleasable) {
-                    sent.releasable.complete(handle);
-                }
-                return handle;
-            }
-        }
-        RemoteLockHandle following = waiting.adopt(tag, acquired, session);
-        return following != null ? following : handle(facade, tag, acquired, session);
-    }
-
-    private RemoteLockHandle handle(SharedMutex facade, long tag, LockAcquired acquired, Session session) {
-        return held(tag, acquired.getToken(), session).handleFor(facade, acquired.getTicket(), this);
-    }
-
-    /** Lets a wait adopt the grants that it releases, although this client has not read them yet. */
-    void passUnansweredTo(ConditionAwait waiting, boolean knowsHold) {
-        UnansweredAcquires unanswered = heldLocks.unanswered();
-        HeldLocks.Key key = acquiresOf(owner());
-        boolean releasesMore = reentrant || !knowsHold;
-        while (releasesMore) {
-            releasesMore = unanswered.passOldestTo(waiting, key) && reentrant;
-        }
-    }
-
-    /** Returns the key of an owner's acquires. All threads share a lock that is not reentrant. */
-    private HeldLocks.Key acquiresOf(long tag) {
-        return new HeldLocks.Key(object.id(), reentrant ? tag : 0);
-    }
-
-    private WaitCommand<@Nullable LockHandle> acquire(
-            long tag, long timeoutNanos, BiFunction<LockAcquired, Session, RemoteLockHandle> reader) {
+        long position = heldLocks.openReleases().position();
         LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag);
+        AtomicReference<@Nullable RemoteLockHandle> handle = new AtomicReference<>();
         return WaitCommand.of(
                         WaitPolicy.GRANT,
                         timeoutNanos,
                         acquire::setTimeoutNanos,
                         () -> command(LockCommand.newBuilder().setAcquire(acquire)))
-                .<@Nullable LockHandle>reading(
-                        null,
-                        (reply, session) -> reader.apply(reply.getLock().getAcquired(), session),
-                        (granted, session) -> {
-                            if (granted instanceof RemoteLockHandle handle) {
-                                handle.giveBack();
-                            }
-                        });
+                .<@Nullable LockHandle>reading(null, (reply, session) -> handle.get(), (granted, session) -> {
+                    if (granted instanceof RemoteLockHandle unwanted) {
+                        unwanted.giveBack();
+                    }
+                })
+                .recordedBy((completion, session) -> {
+                    if (completion.isGrant()) {
+                        handle.set(record(
+                                facade,
+                                tag,
+                                position,
+                                completion.reply().getLock().getAcquired(),
+                                session));
+                    }
+                });
+    }
+
+    private RemoteLockHandle record(
+            SharedMutex facade, long tag, long position, LockAcquired acquired, Session session) {
+        OpenReleases open = heldLocks.openReleases();
+        HeldLocks.Key key = keyOf(tag);
+        synchronized (open) {
+            RemoteLockHandle handle = open.join(key, position, acquired);
+            if (handle == null) {
+                LockHold held = held(tag, acquired.getToken(), session);
+                handle = held.handleFor(facade, acquired.getTicket(), this);
+                open.offer(key, position, held, acquired.getTicket() == acquired.getToken());
+            }
+            return handle;
+        }
+    }
+
+    /** Returns the key of an owner's open releases. All threads share a lock that is not reentrant. */
+    HeldLocks.Key keyOf(long tag) {
+        return new HeldLocks.Key(object.id(), reentrant ? tag : 0);
+    }
+
+    /** Removes an open release after a query, whose answer follows the outcomes of all earlier commands. */
+    void closeLater(HeldLocks.Key key, long position) {
+        CompletableFuture<?> unused = executor.queryAsync(isCurrent(ANY_GRANT))
+                .whenComplete((answer, error) -> heldLocks.openReleases().remove(key, position));
     }
 
     /** Records a grant that has no handle yet. */
@@ -205,20 +183,43 @@ final class LockRequests {
     }
 
     void unlock() {
-        UnansweredAcquires.Acquire unanswered = heldLocks.unanswered().oldest(acquiresOf(owner()));
-        LockHold held = current();
-        RemoteLockHandle handle = held == null ? null : held.newest();
-        if (handle != null) {
-            handle.release();
+        RemoteLockHandle handle = newestHandle();
+        if (handle == null) {
+            unlockWithoutHandle();
         } else {
-            LockHold unowned = owned ? null : heldLocks.unowned(object.id());
-            executor.execute(releaseCommand(owner(), ANY_GRANT));
-            if (unowned != null) {
-                heldLocks.remove(unowned); // its handle must not follow a later wait
+            handle.release();
+        }
+    }
+
+    private @Nullable RemoteLockHandle newestHandle() {
+        LockHold held = current();
+        return held == null ? null : held.newest();
+    }
+
+    private void unlockWithoutHandle() {
+        OpenReleases open = heldLocks.openReleases();
+        HeldLocks.Key key = keyOf(owner());
+        UnlockWithoutHandle unlock = new UnlockWithoutHandle(heldLocks);
+        long position;
+        synchronized (open) {
+            position = open.add(key, unlock);
+            LockHold held = followingWait(); // has no owner, or has arrived meanwhile
+            if (held != null) {
+                unlock.takes(held, false);
             }
-            if (unanswered != null) {
-                heldLocks.unanswered().remove(unanswered);
-                CompletableFuture<?> unused = unanswered.releasable.thenAccept(RemoteLockHandle::ended);
+        }
+        boolean expectsGrant = false;
+        try {
+            long revision = executor.execute(
+                    new TypedCommand<>(releaseCommand(owner(), ANY_GRANT).command(), Reply::getRevision));
+            synchronized (open) {
+                expectsGrant = !unlock.released(revision) && owned;
+            }
+        } finally {
+            if (expectsGrant) {
+                closeLater(key, position);
+            } else {
+                open.remove(key, position);
             }
         }
     }

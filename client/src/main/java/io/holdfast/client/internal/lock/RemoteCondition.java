@@ -105,7 +105,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         try {
             how = executor.await(wait);
         } catch (InterruptedException e) { // before the wait was sent
-            waiting.withdrawn();
+            waiting.failed(new CancellationException());
             throw e;
         } catch (RuntimeException e) {
             throw waiting.failed(e);
