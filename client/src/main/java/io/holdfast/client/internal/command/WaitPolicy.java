@@ -2,8 +2,8 @@
 package io.holdfast.client.internal.command;
 
 /**
- * What a wait obtains, which decides how the client ends it. Only the cluster knows whether a wait that was sent has
- * succeeded. So an interrupt cancels the command, and the caller waits for the outcome, unless a policy says otherwise.
+ * The rules by which the client ends a wait. Only the cluster knows whether a wait that was sent has succeeded. So an
+ * interrupt cancels the command, and the caller waits for the outcome, unless a policy says otherwise.
  */
 public enum WaitPolicy {
     /**
@@ -18,7 +18,7 @@ public enum WaitPolicy {
      */
     ITEM,
 
-    /** Nothing but the news of an event. No result can be lost, so an interrupt ends the call immediately. */
+    /** An event that grants nothing. No result can be lost, so an interrupt ends the call immediately. */
     SIGNAL,
 
     /**
