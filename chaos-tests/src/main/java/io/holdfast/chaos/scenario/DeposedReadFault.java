@@ -36,6 +36,9 @@ final class DeposedReadFault implements Fault {
     /** Time for which an isolated leader may answer before its links are restored. */
     private static final long ISOLATED_MILLIS = 100;
 
+    /** Time in which the leader sends a heartbeat on each of its connections. */
+    private static final long HEARTBEAT_MILLIS = 130;
+
     @Override
     public String description() {
         return "Isolates one leader and suspends the next, and reads from each after a write at its successor.";
@@ -56,10 +59,7 @@ final class DeposedReadFault implements Fault {
     private static boolean attempt(Testbed bed, boolean suspends) {
         bed.cluster().awaitAllReady();
         try (RawSession pinned = sessionAtLeader(bed, bed.nodes().all())) {
-            String leader = bed.nodes().all().stream()
-                    .filter(node -> address(bed, node).equals(pinned.address()))
-                    .findFirst()
-                    .orElseThrow();
+            String leader = node(bed, pinned);
             List<String> others = bed.nodes().except(leader);
             long counter = add(bed, pinned.address());
             await(read(bed, pinned, counter));
@@ -67,18 +67,39 @@ final class DeposedReadFault implements Fault {
             if (suspends) {
                 bed.nodes().pause(List.of(leader));
             } else {
-                bed.network().links(leader, others).forEach(Link::stall);
+                isolate(bed, leader, others);
             }
+            String next;
             try (RawSession successor = sessionAtLeader(bed, others)) {
+                next = node(bed, successor);
                 add(bed, successor.address());
             }
             boolean isExposed = pinned.isOpen();
             CompletableFuture<?> answer = read(bed, pinned, counter);
-            Await.pause(suspends ? 0 : ISOLATED_MILLIS);
+            if (!suspends) {
+                Await.pause(ISOLATED_MILLIS);
+                // The other follower comes first, because each request of the successor deposes the old leader.
+                List<String> follower =
+                        others.stream().filter(node -> !node.equals(next)).toList();
+                bed.network().links(leader, follower).forEach(link -> link.stall(connection -> false));
+                Await.within(Duration.ofMillis(ISOLATED_MILLIS), answer::isDone);
+            }
             bed.restore();
             await(answer);
             return isExposed;
         }
+    }
+
+    /**
+     * Cuts the leader off, and sometimes holds replies of its own term back. After a silence, a leader asks for terms
+     * only if such a reply arrives. Otherwise it sends a heartbeat, whose reply deposes it before any round.
+     */
+    private static void isolate(Testbed bed, String leader, List<String> others) {
+        if (bed.random().nextBoolean()) {
+            others.forEach(follower -> bed.network().link(follower, leader).stall());
+            Await.pause(HEARTBEAT_MILLIS);
+        }
+        bed.network().links(leader, others).forEach(Link::stall);
     }
 
     /** Increments the counter, and returns its id. An older client would send its requests to the old leader. */
@@ -110,6 +131,13 @@ final class DeposedReadFault implements Fault {
     private static RawSession sessionAtLeader(Testbed bed, List<String> nodes) {
         String addresses = nodes.stream().map(node -> address(bed, node)).collect(Collectors.joining(","));
         return Await.answer(PATIENCE, () -> RawSession.atLeader(addresses), () -> "none of " + nodes + " leads");
+    }
+
+    private static String node(Testbed bed, RawSession session) {
+        return bed.nodes().all().stream()
+                .filter(node -> address(bed, node).equals(session.address()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String address(Testbed bed, String node) {
