@@ -53,6 +53,7 @@ class CoverageTest {
         // The scripts come first, so the other workloads run only while a feature is missing. These include the
         // scripts again, because a slow machine may end a trial early.
         List<Workload> workloads = new ArrayList<>(Parts.all(Workload.class));
+        workloads.removeIf(ScenarioWorkload.class::isInstance); // the presets alone must cover the protocol
         workloads.add(0, new ModelWorkload());
         for (int i = 0; i < workloads.size() && !missing.isEmpty(); i++) {
             try (ObservedWorker worker =
