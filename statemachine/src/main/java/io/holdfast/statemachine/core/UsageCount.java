@@ -64,7 +64,7 @@ final class UsageCount {
                 .toList();
     }
 
-    /** Returns whether this entry has a share. During a migration, the work to read a row may differ between replicas. */
+    /** Returns whether this entry has a share. During a migration, the work of a read may differ between replicas. */
     boolean isDue() {
         return !context.isMigrating() && (isRunning() || quotas.isCounting());
     }
