@@ -5,7 +5,7 @@ import io.holdfast.protocol.ObjectId;
 
 /** Change of an object by a log entry. */
 public record ObjectChange(ObjectId object, Type type) {
-    /** What has happened to the object. */
+    /** Sort of a change. */
     public enum Type {
         CREATED,
         /**
