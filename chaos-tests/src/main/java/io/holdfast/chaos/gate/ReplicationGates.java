@@ -61,7 +61,7 @@ final class ReplicationGates implements Gates {
                     inServer("gateway/stream/SessionHandshake.java", ".setLastSequence(row.getLastSequence())", ""),
                     inStateMachine("core/Replies.java", "if (sequence <= row.getLastSequence()) {", """
                     if (sequence <= row.getLastSequence()) {
-                        if (command.hasValue()) context.kinds().apply(context, command);
+                        if (command.hasValue()) context.kinds().describe(command).machine().apply(context);
                     """)),
             new RedGate(
                     "completion-dropped",
