@@ -5,7 +5,7 @@ import io.holdfast.protocol.ObjectId;
 
 /** Change of an object by a log entry. */
 public record ObjectChange(ObjectId object, Type type) {
-    /** Sort of a change. */
+    /** Effect on the object. */
     public enum Type {
         CREATED,
         /**
