@@ -26,6 +26,10 @@ public final class Limits {
      * at the same time.
      */
     public static final int OUTCOMES_PER_SESSION = 2 * COMMANDS_PER_SESSION + WAITS_PER_SESSION;
+    /** Maximum bytes of outcomes that the sessions of one user have not acknowledged, in a cluster with quotas. */
+    public static final long OUTCOME_BYTES_PER_USER = 1L << 30;
+    /** Bytes of such outcomes that each session may have, even if its user is at the limit. */
+    public static final long OUTCOME_BYTES_PER_SESSION = 1L << 20;
     /** Maximum number of anonymous objects to which one session has handles. */
     public static final int HANDLES_PER_SESSION = 100_000;
     /** Maximum number of objects in which one session holds locks, permits, deliveries or actions. */

@@ -217,7 +217,8 @@ public final class EntryApplier {
         context.beginCommand(session, command.getSequence(), command.getGuardsList());
         countParts(command);
         long revision = context.nextRevision(); // a grant that the command leads to has a later one
-        CommandOutcome outcome = attempt(new Caller(row.getUser(), session.value()), item);
+        CommandOutcome refusal = context.replies().refusal(session, command);
+        CommandOutcome outcome = refusal != null ? refusal : attempt(new Caller(row.getUser(), session.value()), item);
         context.replies().storeAdmitted(session, command.getSequence(), outcome, revision);
         context.endCommand();
     }

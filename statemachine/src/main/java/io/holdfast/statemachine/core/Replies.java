@@ -64,7 +64,8 @@ public final class Replies {
         }
         // Even a refused command acknowledges outcomes; otherwise a session at the limit could never send another one.
         List<Returnable> returnable = new ArrayList<>();
-        int outcomes = row.getOutcomes() - remove(session, command.getAcknowledgedList(), returnable);
+        SessionRow.Builder after = without(session, row, command.getAcknowledgedList(), returnable);
+        int outcomes = after.getOutcomes();
         boolean full = outcomes >= Limits.OUTCOMES_PER_SESSION;
         if (full) {
             context.result()
@@ -73,7 +74,6 @@ public final class Replies {
                             "The session has " + outcomes + " outcomes that it has not acknowledged. The limit is "
                                     + Limits.OUTCOMES_PER_SESSION + ". Acknowledge outcomes that were received.");
         }
-        SessionRow.Builder after = row.toBuilder().setOutcomes(outcomes);
         if (!full) {
             after.setLastSequence(sequence);
         }
@@ -91,30 +91,43 @@ public final class Replies {
             return; // its outcomes are removed or taken back when it ends
         }
         List<Returnable> returnable = new ArrayList<>();
-        int removed = remove(session, sequences, returnable);
-        if (removed > 0) {
-            SessionRow after =
-                    row.toBuilder().setOutcomes(row.getOutcomes() - removed).build();
-            context.rows().upsert(Tables.SESSIONS, Sessions.key(session), after);
+        SessionRow.Builder after = without(session, row, sequences, returnable);
+        if (after.getOutcomes() < row.getOutcomes()) {
+            context.rows().upsert(Tables.SESSIONS, Sessions.key(session), after.build());
             returnable.forEach(granted -> context.returnables().acknowledged(session, granted));
         }
     }
 
-    /** Removes outcomes, adds the grants of the returnable ones to a list, and returns how many outcomes there were. */
-    private int remove(SessionId session, List<Long> sequences, List<Returnable> returnable) {
+    /**
+     * Returns why the command that was admitted last may not get a result; null if it may. A session can always end its
+     * waits, and release its locks and permits.
+     */
+    @Nullable
+    CommandOutcome refusal(SessionId session, Command command) {
+        boolean isSmall = command.hasCancel() || command.hasLock() || command.hasSemaphore();
+        return context.usage().quotas().isEmpty() || isSmall
+                ? null
+                : OutcomeBytes.refusal(context.rows(), context.rows().require(Tables.SESSIONS, Sessions.key(session)));
+    }
+
+    /** Removes outcomes, adds the grants of the returnable ones to a list, and returns the new row of the session. */
+    private SessionRow.Builder without(
+            SessionId session, SessionRow before, List<Long> sequences, List<Returnable> returnable) {
         int removed = 0;
+        long bytes = 0;
         for (long acknowledged : sequences) {
             Key key = key(session, acknowledged);
             Outcome row = context.rows().get(Tables.REPLIES, key);
             if (row != null) {
                 remove(new View.Row<>(key, row));
                 removed++;
+                bytes += OutcomeBytes.of(row);
                 if (row.getDone().hasReturnable()) {
                     returnable.add(row.getDone().getReturnable());
                 }
             }
         }
-        return removed;
+        return OutcomeBytes.add(context.rows(), before.toBuilder().setOutcomes(before.getOutcomes() - removed), -bytes);
     }
 
     /** Removes an outcome, given its row in REPLIES as it was read in this entry. A large outcome is not read. */
@@ -144,6 +157,9 @@ public final class Replies {
     /** Stores an outcome as all replicas do, whichever release has stored it before, and returns it. */
     Outcome migrate(View.Row<Outcome> row) {
         Rows rows = context.rows();
+        if (row.row().getContentBytes() != 0) {
+            return content(rows, row); // all replicas have written it in the same way
+        }
         SessionRow session =
                 rows.get(Tables.SESSIONS, Tables.SESSIONS.key(row.key().number(0)));
         Outcome outcome = CanonicalRows.of(content(rows, row), session);
@@ -227,7 +243,9 @@ public final class Replies {
         if (full.getSerializedSize() > LARGE_BYTES) {
             context.rows().upsert(Tables.LARGE_REPLIES, largeKey(key), full);
             reply = context.version() >= ClusterVersions.QUOTAS
-                    ? UsageRules.withUsageOf(full, withoutContent(full))
+                    ? UsageRules.withUsageOf(full, withoutContent(full)).toBuilder()
+                            .setContentBytes(full.getSerializedSize())
+                            .build()
                     : withoutContent(full);
         }
         if (isNew) {
@@ -235,8 +253,9 @@ public final class Replies {
         } else {
             context.rows().insert(Tables.REPLIES, key, reply); // fails if the wait has ended before
         }
-        SessionRow after = row.toBuilder().setOutcomes(row.getOutcomes() + 1).build();
-        context.rows().upsert(Tables.SESSIONS, sessionKey, after);
+        SessionRow.Builder after = row.toBuilder().setOutcomes(row.getOutcomes() + 1);
+        OutcomeBytes.add(context.rows(), after, full.getSerializedSize());
+        context.rows().upsert(Tables.SESSIONS, sessionKey, after.build());
         context.result().addCompletion(session, sequence, full);
     }
 

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -86,6 +87,9 @@ final class SessionTeardown {
             return;
         }
         context.rows().delete(Tables.SESSION_ENDS, key);
+        if (context.version() >= ClusterVersions.QUOTAS) {
+            OutcomeBytes.release(context.rows(), context.rows().require(Tables.SESSIONS, Sessions.key(session)));
+        }
         context.rows().delete(Tables.SESSIONS, Sessions.key(session));
         context.sessionEnded(session, end.getExpired() ? SessionEnded.Reason.EXPIRED : SessionEnded.Reason.CLOSED);
         removeRemains(session, null);

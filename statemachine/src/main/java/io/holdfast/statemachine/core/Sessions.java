@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -57,15 +58,17 @@ public final class Sessions {
     /** Opens a session. Its id is a new revision. */
     SessionId open(OpenSession open) {
         SessionId session = new SessionId(context.nextRevision());
-        SessionRow row = SessionRow.newBuilder()
+        SessionRow.Builder row = SessionRow.newBuilder()
                 .setSecret(open.getSecret())
                 .setAcknowledgesAtOnce(open.getAcknowledgesAtOnce())
                 .setClientName(open.getClientName())
                 .setHost(open.getHost())
                 .setTtl(open.getTtlNanos())
-                .setUser(open.getUser())
-                .build();
-        context.rows().insert(Tables.SESSIONS, key(session), row);
+                .setUser(open.getUser());
+        if (context.version() >= ClusterVersions.QUOTAS) {
+            row.setOutcomeBytes(0);
+        }
+        context.rows().insert(Tables.SESSIONS, key(session), row.build());
         context.sessionOpened(session);
         return session;
     }

@@ -179,6 +179,9 @@ public final class Tables {
             table(63, "PREFIX_USAGE", UsageRow.parser(), ClusterVersions.QUOTAS);
     /** Quotas: {@code prefix -> PrefixQuota}. */
     public static final Table<PrefixQuota> QUOTAS = table(64, "QUOTAS", PrefixQuota.parser(), ClusterVersions.QUOTAS);
+    /** Outcomes that the sessions of a user have not acknowledged: {@code user -> UsageRow}. */
+    public static final Table<UsageRow> OUTCOME_USAGE =
+            table(65, "OUTCOME_USAGE", UsageRow.parser(), ClusterVersions.QUOTAS);
 
     private Tables() {}
 

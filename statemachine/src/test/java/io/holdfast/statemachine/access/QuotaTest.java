@@ -6,15 +6,25 @@ import static io.holdfast.statemachine.UsageScripts.setQuota;
 import static io.holdfast.statemachine.UsageScripts.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.PrefixUsage;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.RestoredState;
 import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.UsageScripts;
+import io.holdfast.statemachine.dict.DictDsl;
+import io.holdfast.statemachine.rows.UsageRow;
+import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.UsageRecount;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +71,49 @@ class QuotaTest {
                 a delete t/other        | a true
                 a dict.clear t/other    | a OBJECT_DELETED
                 """);
+    }
+
+    @Test
+    void resultsThatAUserDoesNotAcknowledge_areBoundedOnceThereIsAQuota() {
+        script.play("a open t/d dict | a created").play("b open t/d dict | b opened");
+        Value large = Value.newBuilder()
+                .setBinary(ByteString.copyFrom(new byte[600_000]))
+                .build();
+        Supplier<Command.Builder> put = () -> DictDsl.put(script.object("t/d"), TestValues.text("k"), large);
+        SessionId a = script.session("a");
+        script.send(a, put.get());
+        long second = script.send(a, put.get());
+        script.send(a, put.get());
+        addOutcomesOfOtherSessions(Limits.OUTCOME_BYTES_PER_USER);
+        assertThat(script.call(a, put.get()).hasDone()).as("without a quota").isTrue();
+
+        setQuota(script, "prefix: 'other/'");
+        assertThat(script.call(a, put.get()).getRefused().getBound()).isEqualTo("outcome-bytes");
+        assertThat(script.call(script.session("b"), put.get()).hasDone())
+                .as("with few results")
+                .isTrue();
+        assertThat(script.call(a, put.get().addAcknowledged(second).addAcknowledged(second + 1))
+                        .hasDone())
+                .isTrue();
+        assertThat(script.call(a, put.get()).hasRefused()).isTrue();
+        addOutcomesOfOtherSessions(-Limits.OUTCOME_BYTES_PER_USER);
+        assertThat(script.call(a, put.get()).hasDone())
+                .as("while the user has room")
+                .isTrue();
+        script.close(a);
+    }
+
+    private void addOutcomesOfOtherSessions(long bytes) {
+        Key key = Tables.OUTCOME_USAGE.key(0);
+        script.change(context -> {
+            context.rows().setVersion(ClusterVersions.QUOTAS);
+            UsageRow row = context.rows().require(Tables.OUTCOME_USAGE, key);
+            context.rows()
+                    .update(
+                            Tables.OUTCOME_USAGE,
+                            key,
+                            row.toBuilder().setBytes(row.getBytes() + bytes).build());
+        });
     }
 
     @Test

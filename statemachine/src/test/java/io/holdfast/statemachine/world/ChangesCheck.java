@@ -44,6 +44,7 @@ final class ChangesCheck {
                     Tables.BACKLOG,
                     Tables.SERVED,
                     Tables.CHARGES,
+                    Tables.OUTCOME_USAGE,
                     Tables.USAGE_GROUPS)
             .map(RecordingStore::prefix)
             .toList();

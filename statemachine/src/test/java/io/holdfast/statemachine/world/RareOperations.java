@@ -39,7 +39,7 @@ public final class RareOperations {
                 + " elements { opaque { codec: 'codec' payload: 'p' } }"
                 + " elements { map { entries { key { text: 'k' } value { integer: 1 } } } }";
         done(put + "{ list { " + all + " } } } }");
-        done(put + "{ text: '" + "large ".repeat(3_000) + "' } } }");
+        done(put + "{ text: '" + "large ".repeat(12_000) + "' } } }");
         done(put + "{ integer: 0 } } }"); // its outcome has the large value
     }
 
@@ -85,10 +85,12 @@ public final class RareOperations {
     private void lockAndCondition() {
         long lock = open("rare/rlock", "rlock { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_WAIT }");
         String owner = " owner_tag: 1 token: " + token(done("lock { object: " + lock + " acquire { owner_tag: 1 } }"));
-        String condition = "condition { object: " + open("rare/condition", "condition { lock: " + lock + " }") + owner;
-        done(condition + " notify { count: 1 } }");
-        done(condition + " notify { all: true } }");
+        String condition = "condition { object: " + open("rare/condition", "condition { lock: " + lock + " }");
+        done(condition + owner + " notify { count: 1 } }");
+        done(condition + owner + " notify { all: true } }");
         done("lock { object: " + lock + " release {" + owner + " } }");
+        long token = token(done("lock { object: " + lock + " acquire { owner_tag: 1 } }"));
+        done(condition + " owner_tag: 1 token: " + token + " wait { timeout_nanos: 0 } }");
     }
 
     private void barrier() {

@@ -13,6 +13,7 @@ import io.holdfast.statemachine.core.ParkedValues;
 import io.holdfast.statemachine.core.Replies;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.rows.UsageGroupRow;
 import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.store.Key;
@@ -63,6 +64,33 @@ public final class UsageRecount {
                 .distinct()
                 .forEach(prefix -> prefixes.merge(prefix, sum, Sum::plus)));
         same(Tables.PREFIX_USAGE, prefixes);
+        checkOutcomes();
+    }
+
+    private void checkOutcomes() {
+        Map<Long, Long> users = new TreeMap<>();
+        for (View.Row<SessionRow> session : all(Tables.SESSIONS, Tables.SESSIONS.key())) {
+            SessionRow row = session.row();
+            SessionId id = new SessionId(session.key().number(0));
+            long bytes = all(Tables.REPLIES, Tables.REPLIES.key(id.value())).stream()
+                    .mapToLong(reply ->
+                            Replies.find(view, id, reply.key().number(1)).getSerializedSize())
+                    .sum();
+            Violation.unless(
+                    !row.hasOutcomeBytes() || row.getEnding() || row.getOutcomeBytes() == bytes,
+                    Invariant.CONSISTENT_ROWS,
+                    "%s has %s bytes of outcomes: %s",
+                    id,
+                    bytes,
+                    row);
+            users.merge(row.getUser(), row.getOutcomeBytes() & ~0xffffL, Long::sum);
+        }
+        users.values().removeIf(bytes -> bytes == 0);
+        Map<Long, Long> counted = new TreeMap<>();
+        all(Tables.OUTCOME_USAGE, Tables.OUTCOME_USAGE.key())
+                .forEach(user -> counted.put(user.key().number(0), user.row().getBytes()));
+        Violation.unless(
+                counted.equals(users), Invariant.CONSISTENT_ROWS, "outcomes of users: %s, not %s", counted, users);
     }
 
     private void same(Table<UsageRow> table, Map<String, Sum> right) {
