@@ -100,14 +100,17 @@ public final class Replies {
 
     /**
      * Returns why the command that was admitted last may not get a result; null if it may. A session can always end its
-     * waits, and release its locks and permits.
+     * waits, use locks and semaphores, and give back what it holds, because other sessions may wait for that.
      */
     @Nullable
     CommandOutcome refusal(SessionId session, Command command) {
         boolean isSmall = command.hasCancel() || command.hasLock() || command.hasSemaphore();
-        return context.usage().quotas().isEmpty() || isSmall
-                ? null
-                : OutcomeBytes.refusal(context.rows(), context.rows().require(Tables.SESSIONS, Sessions.key(session)));
+        if (context.usage().quotas().isEmpty() || isSmall) {
+            return null;
+        }
+        SessionRow row = context.rows().require(Tables.SESSIONS, Sessions.key(session));
+        CommandOutcome refusal = OutcomeBytes.refusal(context.rows(), row);
+        return refusal == null || context.kinds().describe(command).mayGiveBack() ? null : refusal;
     }
 
     /** Removes outcomes, adds the grants of the returnable ones to a list, and returns the new row of the session. */

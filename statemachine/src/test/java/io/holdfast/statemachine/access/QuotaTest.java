@@ -76,6 +76,7 @@ class QuotaTest {
     @Test
     void resultsThatAUserDoesNotAcknowledge_areBoundedOnceThereIsAQuota() {
         script.play("a open t/d dict | a created").play("b open t/d dict | b opened");
+        script.play("a open t/B barrier 1 | a created").play("a barrier.wait t/B action | a runs 0 0");
         Value large = Value.newBuilder()
                 .setBinary(ByteString.copyFrom(new byte[600_000]))
                 .build();
@@ -89,6 +90,7 @@ class QuotaTest {
 
         setQuota(script, "prefix: 'other/'");
         assertThat(script.call(a, put.get()).getRefused().getBound()).isEqualTo("outcome-bytes");
+        script.play("a barrier.done t/B 0 | a passed 0");
         assertThat(script.call(script.session("b"), put.get()).hasDone())
                 .as("with few results")
                 .isTrue();
