@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.statemachine.core.EntryApplier;
+import io.holdfast.statemachine.core.Replies;
 import io.holdfast.statemachine.dict.DictDsl;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.rows.BarrierRow;
@@ -17,6 +19,7 @@ import io.holdfast.statemachine.store.StateDigest;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import io.holdfast.statemachine.world.UsageRecount;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -129,6 +132,20 @@ class MigrationTest {
                 .hasSizeGreaterThan(5)
                 .allSatisfy(applied -> assertThat(applied.work()).isLessThan(200));
         assertThat(StateDigest.comparable(loaded.store())).isNull();
+    }
+
+    @Test
+    void refusal_thatGetsOtherWords_countsWithItsNewSize() {
+        loaded.version(ClusterVersions.QUOTAS).work(120);
+        SessionId session = loaded.open("e");
+        long sequence = loaded.send(session, KindDsls.command(loaded, List.of("barrier.wait", "K")));
+
+        loaded.work(0);
+        loaded.finish();
+
+        assertThat(Replies.find(loaded.view(), session, sequence).getRefused().getDetail())
+                .contains("while the cluster was upgraded");
+        UsageRecount.check(loaded.view());
     }
 
     @Test

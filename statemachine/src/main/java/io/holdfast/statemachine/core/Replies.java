@@ -163,9 +163,14 @@ public final class Replies {
         if (row.row().getContentBytes() != 0) {
             return content(rows, row); // all replicas have written it in the same way
         }
-        SessionRow session =
-                rows.get(Tables.SESSIONS, Tables.SESSIONS.key(row.key().number(0)));
+        Key sessionKey = Tables.SESSIONS.key(row.key().number(0));
+        SessionRow session = rows.get(Tables.SESSIONS, sessionKey);
         Outcome outcome = CanonicalRows.of(content(rows, row), session);
+        if (session != null && session.hasOutcomeBytes()) { // a refusal may have got other words
+            long growth = outcome.getSerializedSize() - OutcomeBytes.of(row.row());
+            SessionRow.Builder after = OutcomeBytes.add(rows, session.toBuilder(), growth);
+            rows.upsert(Tables.SESSIONS, sessionKey, after.build());
+        }
         boolean needsOwnRow = outcome.getSerializedSize() > LARGE_BYTES;
         if (needsOwnRow) {
             rows.upsert(Tables.LARGE_REPLIES, largeKey(row.key()), outcome);
