@@ -21,6 +21,7 @@ import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.LockRelease;
 import io.holdfast.protocol.v1.Reply;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -124,9 +125,25 @@ final class LockRequests {
 
     // ---- commands ------------------------------------------------------------------------------------
 
+    /** Returns a blocking acquire. Its caller sends nothing behind it, and other threads can overtake it. */
     WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos) {
+        return acquire(facade, timeoutNanos, () -> OpenReleases.LAST);
+    }
+
+    /** Sends an acquire without blocking. It gets its position afterwards, when no command can overtake it. */
+    CompletableFuture<@Nullable LockHandle> acquireAsync(SharedMutex facade, long timeoutNanos) {
+        AtomicLong position = new AtomicLong(OpenReleases.LAST);
+        CompletableFuture<@Nullable LockHandle> result =
+                executor.awaitAsync(acquire(facade, timeoutNanos, position::get));
+        OpenReleases open = heldLocks.openReleases();
+        synchronized (open) { // so that the grant is either recorded by now, or offered to the caller's next commands
+            position.set(open.position());
+        }
+        return result;
+    }
+
+    private WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos, LongSupplier position) {
         long tag = owner();
-        long position = heldLocks.openReleases().position();
         LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag);
         AtomicReference<@Nullable RemoteLockHandle> handle = new AtomicReference<>();
         return WaitCommand.of(
@@ -152,10 +169,11 @@ final class LockRequests {
     }
 
     private RemoteLockHandle record(
-            SharedMutex facade, long tag, long position, LockAcquired acquired, Session session) {
+            SharedMutex facade, long tag, LongSupplier sentAt, LockAcquired acquired, Session session) {
         OpenReleases open = heldLocks.openReleases();
         HeldLocks.Key key = keyOf(tag);
         synchronized (open) {
+            long position = sentAt.getAsLong();
             RemoteLockHandle handle = open.join(key, position, acquired);
             if (handle == null) {
                 LockHold held = held(tag, acquired.getToken(), session);

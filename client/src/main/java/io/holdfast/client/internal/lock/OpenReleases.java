@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * command either finds the hold, or is offered it.
  */
 final class OpenReleases {
+    /** Position of a command that no other one is known to follow. */
+    static final long LAST = Long.MAX_VALUE;
+
     /** The commands by position, for each lock and each owner of a reentrant lock. */
     private final Map<HeldLocks.Key, NavigableMap<Long, Release>> open = new HashMap<>();
 

@@ -47,12 +47,12 @@ public abstract sealed class RemoteMutex extends RemoteObject<LockInfo> implemen
     @Override
     @SuppressWarnings("NullAway") // null stands for a timeout, which a wait without a time limit does not have
     public CompletableFuture<LockHandle> acquireAsync() {
-        return executor.awaitAsync(requests.acquire(this, WaitCommand.UNBOUNDED));
+        return requests.acquireAsync(this, WaitCommand.UNBOUNDED);
     }
 
     @Override
     public CompletableFuture<@Nullable LockHandle> tryAcquireAsync(Duration timeout) {
-        return executor.awaitAsync(requests.acquire(this, Timeouts.nanos(timeout)));
+        return requests.acquireAsync(this, Timeouts.nanos(timeout));
     }
 
     // ---- java.util.concurrent.locks.Lock -------------------------------------------------------------

@@ -277,6 +277,17 @@ class UnansweredAcquiresTest {
     }
 
     @Test
+    void wait_withoutOwner_leavesTheGrantOfAnAcquireAlone_thatItOvertakes() throws Exception {
+        useLockWithoutOwner();
+        LockHandle waiting = lock.acquire();
+        LockRequests requests = ((RemoteMutex) lock).requests();
+        var overtaken = requests.acquire(lock, 0); // another thread is about to send it
+        CompletableFuture<?> woken = condition.awaitAsync();
+        assertHoldsUntilClosed(LockRequests.granted(requests.executor().await(overtaken)));
+        assertFollows(woken, waiting);
+    }
+
+    @Test
     void wait_withoutOwner_takesTheNewGrant_behindAnUnansweredRelease() throws Exception {
         useLockWithoutOwner();
         LockHandle earlier = lock.acquire();
