@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.contract.session;
 
-import io.holdfast.contract.Await;
 import java.io.File;
 import java.lang.ref.WeakReference;
 import java.net.MalformedURLException;
@@ -34,10 +33,10 @@ final class ApplicationContainer {
         ExecutorService threads = Executors.newSingleThreadExecutor(); // its thread, and the thread's locals, stay
         WeakReference<ClassLoader> stopped =
                 threads.submit(() -> run(args[0], args[1], args[2])).get(60, TimeUnit.SECONDS);
-        Await.until(() -> {
+        while (stopped.get() != null) { // the test ends this process after its timeout
             System.gc();
-            return stopped.get() == null;
-        });
+            Thread.sleep(20);
+        }
         System.exit(threads.isShutdown() ? 1 : 0);
     }
 
