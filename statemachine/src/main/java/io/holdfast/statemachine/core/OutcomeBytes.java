@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * a client that never acknowledges could otherwise fill the disks in spite of its quota.
  */
 final class OutcomeBytes {
+    static final String BOUND = "outcome-bytes";
+
     /** A session counts for its user in whole steps, so that few commands write the row of the user. */
     private static final long STEP_BYTES = 64 << 10;
 
@@ -62,7 +64,7 @@ final class OutcomeBytes {
         return sum < Limits.OUTCOME_BYTES_PER_USER
                 ? null
                 : CommandOutcome.exhausted(
-                        "outcome-bytes",
+                        BOUND,
                         "The sessions of this user have " + sum + " bytes of results that they have not acknowledged."
                                 + " The limit is " + Limits.OUTCOME_BYTES_PER_USER
                                 + ". Wait for the results of earlier commands, and retry.");

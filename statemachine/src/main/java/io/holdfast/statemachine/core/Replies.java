@@ -110,7 +110,13 @@ public final class Replies {
         }
         SessionRow row = context.rows().require(Tables.SESSIONS, Sessions.key(session));
         CommandOutcome refusal = OutcomeBytes.refusal(context.rows(), row);
-        return refusal == null || context.kinds().describe(command).mayGiveBack() ? null : refusal;
+        if (refusal == null
+                || command.hasRefused()
+                || context.kinds().describe(command).mayGiveBack()) {
+            return null;
+        }
+        context.result().addLimitReached(OutcomeBytes.BOUND);
+        return refusal;
     }
 
     /** Removes outcomes, adds the grants of the returnable ones to a list, and returns the new row of the session. */

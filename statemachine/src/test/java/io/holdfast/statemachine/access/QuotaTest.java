@@ -90,6 +90,7 @@ class QuotaTest {
 
         setQuota(script, "prefix: 'other/'");
         assertThat(script.call(a, put.get()).getRefused().getBound()).isEqualTo("outcome-bytes");
+        assertThat(script.applied().limitsReached()).containsExactly("outcome-bytes");
         script.play("a barrier.done t/B 0 | a passed 0");
         assertThat(script.call(script.session("b"), put.get()).hasDone())
                 .as("with few results")
