@@ -36,6 +36,9 @@ final class DeposedReadFault implements Fault {
     /** Time for which an isolated leader may answer before its links are restored. */
     private static final long ISOLATED_MILLIS = 100;
 
+    /** That time while replies are held back. Their requests time out 300 ms after the election begins. */
+    private static final long HELD_MILLIS = 20;
+
     /** Time in which the leader sends a heartbeat on each of its connections. */
     private static final long HEARTBEAT_MILLIS = 130;
 
@@ -64,10 +67,11 @@ final class DeposedReadFault implements Fault {
             long counter = add(bed, pinned.address());
             await(read(bed, pinned, counter));
 
+            boolean holdsReplies = !suspends && bed.random().nextBoolean();
             if (suspends) {
                 bed.nodes().pause(List.of(leader));
             } else {
-                isolate(bed, leader, others);
+                isolate(bed, leader, others, holdsReplies);
             }
             String next;
             try (RawSession successor = sessionAtLeader(bed, others)) {
@@ -77,7 +81,7 @@ final class DeposedReadFault implements Fault {
             boolean isExposed = pinned.isOpen();
             CompletableFuture<?> answer = read(bed, pinned, counter);
             if (!suspends) {
-                Await.pause(ISOLATED_MILLIS);
+                Await.pause(holdsReplies ? HELD_MILLIS : ISOLATED_MILLIS);
                 // The other follower comes first, because each request of the successor deposes the old leader.
                 List<String> follower =
                         others.stream().filter(node -> !node.equals(next)).toList();
@@ -91,11 +95,13 @@ final class DeposedReadFault implements Fault {
     }
 
     /**
-     * Cuts the leader off, and sometimes holds replies of its own term back. After a silence, a leader asks for terms
+     * Cuts the leader off, and may hold replies of its own term back. After a silence, a leader asks for terms
      * only if such a reply arrives. Otherwise it sends a heartbeat, whose reply deposes it before any round.
      */
-    private static void isolate(Testbed bed, String leader, List<String> others) {
-        if (bed.random().nextBoolean()) {
+    private static void isolate(Testbed bed, String leader, List<String> others, boolean holdsReplies) {
+        // Ratis checks its majority 800 ms after the last commit. With a later reply, the leader passes that check.
+        Await.pause(HEARTBEAT_MILLIS);
+        if (holdsReplies) {
             others.forEach(follower -> bed.network().link(follower, leader).stall());
             Await.pause(HEARTBEAT_MILLIS);
         }
