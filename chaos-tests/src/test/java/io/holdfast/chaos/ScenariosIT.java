@@ -24,12 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs each scenario briefly; its command makes a long run. The short runs mostly wait, so two share the machine. */
+/** Runs each scenario briefly; its command makes a long run. */
 @Timeout(1800)
 class ScenariosIT {
     private static final Path REPORTS = Path.of("target/chaos-reports");
@@ -39,27 +37,24 @@ class ScenariosIT {
     private Path folder;
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
-    void shortRun_ofPower_losesNoWrite_andADamagedLogIsRefused() throws Exception {
+    @Tag("nightly")
+    void power_inTenLosses_losesNoWrite_andEachDamagedLogIsRefused() throws Exception {
         assumeCompiler();
-        requireValid(Scenarios.power(SEED, 1), "register", "exactly-once", "lock-order", "replica");
+        requireValid(
+                Scenarios.power(Long.getLong("seed", System.nanoTime()), 10),
+                "register",
+                "exactly-once",
+                "lock-order",
+                "replica");
     }
 
     @Test
     @Tag("nightly")
-    void power_inTenLosses_losesNoWrite_andEachDamagedLogIsRefused() throws Exception {
-        assumeCompiler();
-        requireValid(Scenarios.power(Long.getLong("seed", System.nanoTime()), 10), "register");
-    }
-
-    @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void shortRun_ofTries_isValid_andItsControlIsDetected() throws Exception {
         requireValid(Scenarios.tries(SEED, Integer.getInteger("freezes", 2)), "holder", "control");
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void shortRun_ofStale_findsNoOldValue() throws Exception {
         requireValid(Scenarios.stale(SEED, 6, List.of()), "fresh-read");
     }
@@ -72,13 +67,11 @@ class ScenariosIT {
 
     @ParameterizedTest
     @EnumSource
-    @Execution(ExecutionMode.CONCURRENT)
     void plantedBug_compiles(RoundBug bug) throws IOException {
         assertThat(bug.compile(folder)).isNotEmptyDirectory();
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void pauses_leaveTheLockToTheNextSessionOfItsHolder() throws Exception {
         Duration ttl = Duration.ofSeconds(2);
         requireValid(Scenarios.pauses(SEED, 1, ttl, ttl, LivenessChecker.BOUND), "replica");
@@ -100,7 +93,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void leaderThatStepsDownAfterAPause_isReplacedWithoutTheElectionTimeout() throws IOException {
         // Long timeouts leave the probe enough time on a busy machine.
         ClusterPlan plan = ClusterPlan.of(3).shortLived().withSettings("raft: {election-min: 4s, election-max: 5s}\n");
