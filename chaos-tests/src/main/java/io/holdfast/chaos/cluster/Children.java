@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
  * its hooks, their standard input closes, and they halt by themselves.
  */
 public final class Children {
-    private static final long KILL_SECONDS = 10;
+    /** A killed process needs processor time to end, and one at the lowest priority gets little. */
+    private static final long KILL_SECONDS = 120;
+
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {

@@ -76,7 +76,16 @@ final class Fleet {
 
     /** Starts the other clients, and waits until they have their sessions. */
     void start(HeapLoad load) {
-        load.groups().forEach(group -> start(group.manner(), group.clients()));
+        for (HeapLoad.Group group : load.groups()) {
+            if (load.isMixed() && group.manner().needsOneSession()) {
+                awaitSessions(); // this group uses all processors, and the others would need minutes to start
+            }
+            start(group.manner(), group.clients());
+        }
+        awaitSessions();
+    }
+
+    private void awaitSessions() {
         for (ClientProcess process : all) {
             Await.answer(START_PATIENCE, () -> ready(process), () -> process.name() + " has no sessions");
         }
