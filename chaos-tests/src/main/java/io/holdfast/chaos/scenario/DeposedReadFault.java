@@ -36,7 +36,7 @@ final class DeposedReadFault implements Fault {
     /** Time for which an isolated leader may answer before its links are restored. */
     private static final long ISOLATED_MILLIS = 100;
 
-    /** That time while replies are held back. Their requests time out 300 ms after the election begins. */
+    /** The same time while replies are held back. Their requests time out 300 ms after the election begins. */
     private static final long HELD_MILLIS = 20;
 
     /** Time in which the leader sends a heartbeat on each of its connections. */
