@@ -35,6 +35,8 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
     private final LongSupplier nanos;
     private ManagedChannel current;
     private OptionalLong silentSince = OptionalLong.empty();
+    /** Whether the last call was unavailable. gRPC fails a call before it reports the new state of its channel. */
+    private boolean wasUnavailable;
 
     /** @param factory returns a new channel to the node */
     public ReconnectingChannel(Supplier<ManagedChannel> factory) {
@@ -52,7 +54,9 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
         ConnectivityState state = current.getState(false);
         long patience = state == ConnectivityState.READY ? SILENT_NANOS : CONNECTING_NANOS;
         long now = nanos.getAsLong();
-        if (state == ConnectivityState.TRANSIENT_FAILURE || now - silentSince.orElse(now) >= patience) {
+        boolean hasFailed = state == ConnectivityState.TRANSIENT_FAILURE
+                || (state == ConnectivityState.CONNECTING && wasUnavailable);
+        if (hasFailed || now - silentSince.orElse(now) >= patience) {
             reconnect();
         }
         ManagedChannel used = current;
@@ -74,6 +78,7 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
 
     private synchronized void ended(ManagedChannel used, long began, Status.Code code) {
         if (used == current && code != Status.Code.CANCELLED) {
+            wasUnavailable = code == Status.Code.UNAVAILABLE;
             silentSince = code == Status.Code.DEADLINE_EXCEEDED
                     ? OptionalLong.of(silentSince.orElse(began))
                     : OptionalLong.empty();
@@ -85,6 +90,7 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
         if (!current.isShutdown()) {
             ManagedChannel replaced = current;
             current = factory.get();
+            wasUnavailable = false;
             silentSince = OptionalLong.empty();
             replaced.shutdown();
         }

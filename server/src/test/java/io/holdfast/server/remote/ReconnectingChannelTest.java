@@ -75,6 +75,17 @@ class ReconnectingChannelTest {
     }
 
     @Test
+    void failedAttempt_isReplacedOnce_evenBeforeItsChannelReportsTheFailure() {
+        state = ConnectivityState.CONNECTING;
+        callAfter(0).accept(Status.UNAVAILABLE);
+
+        callAfter(0);
+        callAfter(0);
+
+        assertThat(channels).extracting(Fake::isShutdown).containsExactly(true, false);
+    }
+
+    @Test
     void timeoutOfAReplacedConnection_doesNotCountForTheNextOne() {
         Consumer<Status> old = callAfter(0);
         channel.reconnect();
