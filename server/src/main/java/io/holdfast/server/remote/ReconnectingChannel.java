@@ -35,7 +35,7 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
     private final LongSupplier nanos;
     private ManagedChannel current;
     private OptionalLong silentSince = OptionalLong.empty();
-    /** Whether the last call was unavailable. gRPC fails a call before it reports the new state of its channel. */
+    /** True if the last call was unavailable. gRPC fails a call before it reports the new state of its channel. */
     private boolean wasUnavailable;
 
     /** @param factory returns a new channel to the node */
