@@ -47,6 +47,8 @@ import java.util.stream.Collectors;
  *
  * <p>Closing it kills all its processes, those of its clients too, and removes the folder; {@link #keepFolder} leaves
  * it, for somebody who wants to read the logs. One thread uses it.
+ *
+ * <p>The file is long because each fault of a node is one short method on the same set of processes.
  */
 public final class ProcessCluster implements AutoCloseable {
     /**
