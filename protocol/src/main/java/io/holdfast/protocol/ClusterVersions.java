@@ -49,8 +49,41 @@ public final class ClusterVersions {
     /** Version from which an item leaves work for the items behind it, and deferred tasks take turns. */
     public static final int SHARED_WORK = 6;
 
+    /** Version from which a command can be a transaction, and entries of dicts have revisions. */
+    public static final int TRANSACTIONS = 7;
+
+    /** Version from which names can have feeds, whose events are kept for watches. */
+    public static final int WATCHES = 7;
+
+    /** Version from which an entry of a dict can end with its session. */
+    public static final int BOUND_ENTRIES = 7;
+
+    /** Version from which a dict can be sorted by its keys. */
+    public static final int SORTED_DICTS = 7;
+
+    /** Version from which an item of a queue can have a delay. */
+    public static final int DELAYED_ITEMS = 7;
+
+    /** Version from which there are locks by key. */
+    public static final int LOCK_TABLES = 7;
+
+    /** Version from which a hold of a lock can have a lease. */
+    public static final int LOCK_LEASES = 7;
+
+    /** Version from which there are read/write locks. */
+    public static final int READ_WRITE_LOCKS = 7;
+
+    /** Version from which there are elections. */
+    public static final int ELECTIONS = 7;
+
+    /** Version from which a named container can have a time to live. */
+    public static final int OBJECT_TTL = 7;
+
+    /** Version from which there are rate limiters. */
+    public static final int RATE_LIMITERS = 7;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = QUOTAS;
+    public static final int LATEST = TRANSACTIONS;
 
     private ClusterVersions() {}
 
