@@ -6,6 +6,7 @@ import io.holdfast.client.barrier.SharedBarrier;
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.dict.SharedSortedDict;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.internal.array.ArrayKind;
 import io.holdfast.client.internal.array.RemoteArray;
@@ -14,6 +15,7 @@ import io.holdfast.client.internal.barrier.RemoteBarrier;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.dict.DictKind;
 import io.holdfast.client.internal.dict.RemoteDict;
+import io.holdfast.client.internal.dict.RemoteSortedDict;
 import io.holdfast.client.internal.event.EventKind;
 import io.holdfast.client.internal.event.RemoteEvent;
 import io.holdfast.client.internal.latch.LatchKind;
@@ -247,6 +249,21 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
         return RemoteDict.open(named(name), keys, values);
     }
 
+    /** Opens a sorted dict for values of all types that {@link #codec()} supports; see {@link #dict(String)}. */
+    public <V> SharedSortedDict<V> sortedDict(String name) {
+        return sortedDict(name, anyType());
+    }
+
+    /** Opens a sorted dict for values of this type. */
+    public <V> SharedSortedDict<V> sortedDict(String name, Class<V> values) {
+        return sortedDict(name, codec(values));
+    }
+
+    /** Opens a sorted dict whose values are converted with this codec. */
+    public <V> SharedSortedDict<V> sortedDict(String name, Codec<V> values) {
+        return RemoteSortedDict.openSorted(named(name), codec(String.class), values);
+    }
+
     /**
      * Opens an unbounded queue for items of all types that {@link #codec()} supports.
      *
@@ -400,6 +417,21 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Creates a dict whose keys and values are converted with these codecs. */
     public <K, V> SharedDict<K, V> newDict(Codec<K> keys, Codec<V> values) {
         return RemoteDict.open(anonymous(), keys, values);
+    }
+
+    /** Creates a sorted dict like {@link #sortedDict(String)}. */
+    public <V> SharedSortedDict<V> newSortedDict() {
+        return newSortedDict(anyType());
+    }
+
+    /** Creates a sorted dict for values of this type. */
+    public <V> SharedSortedDict<V> newSortedDict(Class<V> values) {
+        return newSortedDict(codec(values));
+    }
+
+    /** Creates a sorted dict whose values are converted with this codec. */
+    public <V> SharedSortedDict<V> newSortedDict(Codec<V> values) {
+        return RemoteSortedDict.openSorted(anonymous(), codec(String.class), values);
     }
 
     /** Creates an unbounded queue like {@link #queue(String)}. */

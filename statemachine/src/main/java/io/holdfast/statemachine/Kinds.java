@@ -167,7 +167,8 @@ public final class Kinds implements KindRegistry {
             }
             case DICT -> {
                 var it = command.getDict();
-                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> dict.apply(context, it));
+                yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> dict.apply(context, it))
+                        .givingBackIf(it.getRemove().hasIfBound());
             }
             case LIST -> {
                 var it = command.getList();

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * according to the clock of the cluster. Each write to a key replaces its time to live. A write without a time to live
  * makes the entry permanent, also by {@code merge} or {@code Entry.setValue}.
  *
+ * <p><b>Entries that end with the session</b> of their writer come from {@link #register} and {@link #boundToSession}.
+ * Each write to a key replaces this binding too.
+ *
  * <p><b>Nulls.</b> Null keys and values cause a {@link NullPointerException}. Clients in other languages can store null
  * values. Such a value is returned as {@code null}, while {@code containsKey} returns true. {@code putIfAbsent} does
  * not replace it and returns {@code null}; {@code compute*} and {@code merge} treat it as absent and replace it. A
@@ -69,6 +72,14 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
      * @param ttl the time to live; positive
      */
     SharedDict<K, V> expiringAfter(Duration ttl);
+
+    /**
+     * Returns a view of this dict whose writes, with any method, end with the session in which they were sent. Unlike
+     * with {@link #register}, the client does not write them again.
+     */
+    default SharedDict<K, V> boundToSession() {
+        throw new UnsupportedOperationException("This dict does not support entries that end with a session.");
+    }
 
     /** Returns a view of this dict for stale reads. */
     StaleDict<K, V> stale();
@@ -127,6 +138,29 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
      */
     @Nullable
     V put(K key, V value, Duration ttl);
+
+    /**
+     * Puts an entry that exists until the registration is closed or this client ends. It replaces an existing entry,
+     * and closes an earlier registration of this client for the key.
+     *
+     * <pre>{@code
+     * try (Registration registration = services.register("billing/7", "10.0.0.7:8080")) {
+     *     serve();
+     * }
+     * }</pre>
+     *
+     * @throws io.holdfast.client.errors.SessionLostException if the session is lost during the call; nothing stays
+     *     registered
+     * @throws UnsupportedOperationException if the cluster version is below 7
+     */
+    default Registration register(K key, V value) {
+        throw new UnsupportedOperationException("This dict does not support entries that end with a session.");
+    }
+
+    /** Puts an entry like {@link #register}, without blocking. Cancelling the future closes the registration. */
+    default CompletableFuture<Registration> registerAsync(K key, V value) {
+        throw new UnsupportedOperationException("This dict does not support entries that end with a session.");
+    }
 
     /** Puts an entry like {@link #putIfAbsent}, without blocking. */
     CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value);

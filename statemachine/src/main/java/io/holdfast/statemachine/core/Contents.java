@@ -25,7 +25,11 @@ public enum Contents {
     /** Sessions that have deliveries of a queue, under the id of the queue. */
     QUEUE_CONSUMERS(8, Kind.KIND_QUEUE),
     /** Rounds of a barrier. */
-    BARRIER_ROUNDS(9, Kind.KIND_BARRIER);
+    BARRIER_ROUNDS(9, Kind.KIND_BARRIER),
+    /** Keys of the entries of a dict that end with a session. */
+    DICT_BINDINGS(75, Kind.KIND_DICT),
+    /** Sessions that have such entries, under the id of the dict. */
+    DICT_HOLDERS(76, Kind.KIND_DICT);
 
     private final int number;
     private final Kind kind;

@@ -5,9 +5,12 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.DictBinding;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
+import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
 import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.Timers;
@@ -53,6 +56,11 @@ final class DictEditor {
         this.dict = dict;
     }
 
+    /** Returns the row of the dict, with the changes so far. */
+    DictRow row() {
+        return dict;
+    }
+
     /** Returns the entry of the key; null if there is none. */
     @Nullable
     DictEntryRow find(Value key) {
@@ -60,16 +68,17 @@ final class DictEditor {
     }
 
     private Value stored(Value key) {
-        return DictKeys.stored(context.rows(), dict.getContents(), key);
+        return DictKeys.stored(context.rows(), dict, key);
     }
 
     /**
      * Writes an entry. An existing entry keeps its place in the order, a new one becomes the last.
      *
      * @param ttl time to live in nanoseconds; 0 for an entry that does not expire
+     * @param binding the binding to the current session; null for an entry that outlives it
      * @param previous the result of {@link #find}
      */
-    void put(Value given, Value value, long ttl, @Nullable DictEntryRow previous) {
+    void put(Value given, Value value, long ttl, @Nullable DictBinding binding, @Nullable DictEntryRow previous) {
         Value key = stored(given);
         context.references().retainAll(value);
         DictEntryRow entry = DictEntryRow.newBuilder()
@@ -77,17 +86,23 @@ final class DictEditor {
                 .setValue(value)
                 .setDeadline(ttl == 0 ? 0 : context.timers().deadlineIn(ttl))
                 .setKeyFingerprint(previous == null ? key.getFingerprint() : previous.getKeyFingerprint())
+                .setSession(binding == null ? 0 : context.session().value())
+                .setTag(binding == null ? 0 : binding.getTag())
                 .build();
         if (previous == null) {
             append(key, entry);
         } else {
             context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), entry);
+            unbind(previous);
             context.changed(object);
             removeExpiry(previous);
             releaseLater(previous);
         }
         if (entry.getDeadline() != 0) {
             addExpiry(key, entry);
+        }
+        if (binding != null) {
+            write(bindings().add(dict, key, entry));
         }
     }
 
@@ -105,6 +120,9 @@ final class DictEditor {
                         Tables.DICT_ORDER,
                         Tables.DICT_ORDER.key(dict.getContents(), entry.getOrder()),
                         DictOrderRow.newBuilder().setKey(key).build());
+        if (dict.getSorted()) {
+            dict = SortedKeys.including(dict, key);
+        }
         write(dict.toBuilder()
                 .setSize(dict.getSize() + 1)
                 .setLastOrder(entry.getOrder())
@@ -122,6 +140,7 @@ final class DictEditor {
         context.rows().deleteUnread(Tables.DICT_ORDER, Tables.DICT_ORDER.key(dict.getContents(), previous.getOrder()));
         removeExpiry(previous);
         releaseLater(previous);
+        unbind(previous);
         boolean wasLast = previous.getOrder() == dict.getOrderBound();
         write(dict.toBuilder()
                 .setSize(dict.getSize() - 1)
@@ -129,23 +148,29 @@ final class DictEditor {
                 .build());
     }
 
-    /** Removes the last entry, and returns it; null if the dict is empty. */
+    /** Removes the last entry, or the first one of a sorted dict, and returns it; null if the dict is empty. */
     @Nullable
-    MapEntry pop() {
+    MapEntry pop(boolean isFirst) {
         if (dict.getSize() == 0) {
             return null;
         }
+        Value key = dict.getSorted() ? SortedKeys.outermost(context.rows(), dict, isFirst) : lastInserted();
+        DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
+        dict = dict.getSorted()
+                ? SortedKeys.narrowed(dict, key, isFirst)
+                : dict.toBuilder().setOrderBound(entry.getOrder()).build();
+        remove(key, entry);
+        return MapEntry.newBuilder().setKey(key).setValue(entry.getValue()).build();
+    }
+
+    private Value lastInserted() {
         Key from = Tables.DICT_ORDER.key(dict.getContents());
         Key to = Tables.DICT_ORDER.key(dict.getContents(), dict.getOrderBound() + 1);
         View.Row<DictOrderRow> last = context.rows().last(Tables.DICT_ORDER, from, to);
         if (last == null) {
             throw new IllegalStateException("the " + object + " has entries, but DICT_ORDER has no row");
         }
-        Value key = last.row().getKey();
-        DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
-        dict = dict.toBuilder().setOrderBound(entry.getOrder()).build();
-        remove(key, entry);
-        return MapEntry.newBuilder().setKey(key).setValue(entry.getValue()).build();
+        return last.row().getKey();
     }
 
     /** Removes all entries. Later entries of the log remove their rows. */
@@ -157,6 +182,8 @@ final class DictEditor {
         write(DictRow.newBuilder()
                 .setContents(context.revision())
                 .setLastOrder(dict.getLastOrder())
+                .setHolders(dict.getHolders())
+                .setSorted(dict.getSorted())
                 .build());
     }
 
@@ -165,6 +192,9 @@ final class DictEditor {
      * row.
      */
     void abandon() {
+        if (dict.getBound() > 0) {
+            context.sweeps().add(Contents.DICT_BINDINGS, dict.getContents());
+        }
         context.sweeps().add(Contents.DICT, dict.getContents());
         arm(0);
     }
@@ -185,6 +215,44 @@ final class DictEditor {
     /** Keeps the references of removed and replaced entries, because the command was rolled back. */
     void keepReferences() {
         released.clear();
+    }
+
+    // Bindings.
+
+    private DictBindings bindings() {
+        return new DictBindings(context, object);
+    }
+
+    private void unbind(DictEntryRow entry) {
+        if (entry.getSession() != 0) {
+            write(bindings().remove(dict, entry));
+        }
+    }
+
+    /** Returns why the current session may not bind entries of this dict; null if it may. */
+    @Nullable
+    CommandOutcome bindingRefusal() {
+        return context.sessions().holdingRefusal(object);
+    }
+
+    /** Removes the entries of an ending session, as long as there is work left, and returns whether none is left. */
+    boolean removeBound(SessionId session) {
+        long weight = 0;
+        while (bindings().isHolder(session)) {
+            List<Value> keys = bindings().first(dict, session);
+            if (keys.isEmpty()) { // the dict was cleared
+                write(bindings().removeHolder(dict, session));
+            }
+            for (Value key : keys) {
+                DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
+                remove(key, entry);
+                weight += ValueWeight.moved(entry.getValue());
+                if (weight >= Limits.PAGE_BYTES || !context.mayContinue()) {
+                    return !bindings().isHolder(session);
+                }
+            }
+        }
+        return true;
     }
 
     // Expiry.
@@ -288,7 +356,7 @@ final class DictEditor {
     }
 
     private Key entryKey(Value key) {
-        return DictKeys.entry(dict.getContents(), key);
+        return DictKeys.entry(dict, key);
     }
 
     private static Key expiryKey(long contents, DictEntryRow entry) {

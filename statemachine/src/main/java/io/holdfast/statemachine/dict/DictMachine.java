@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.DictBinding;
 import io.holdfast.protocol.v1.DictCommand;
 import io.holdfast.protocol.v1.DictInspection;
+import io.holdfast.protocol.v1.DictParameters;
 import io.holdfast.protocol.v1.DictPut;
 import io.holdfast.protocol.v1.DictPutIfAbsent;
 import io.holdfast.protocol.v1.DictQuery;
@@ -23,6 +27,7 @@ import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
 import io.holdfast.statemachine.core.EntryContext;
+import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
@@ -31,14 +36,17 @@ import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Rules of Dict: a map in insertion order. An entry has a row under its key, a row under its order that names the key,
- * and, if it expires, a row under its deadline that names the key too.
+ * and, if it expires, a row under its deadline that names the key too. {@link DictBindings} has the entries that end with a
+ * session, and {@link SortedKeys} the order of a sorted dict.
  */
 public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     public DictMachine() {
@@ -54,32 +62,35 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     }
 
     private static CommandOutcome apply(ApplyContext context, DictEditor entries, DictCommand command) {
+        DictBinding binding = command.hasBinding() ? command.getBinding() : null;
         return switch (command.getOperationCase()) {
-            case PUT -> put(context, entries, command.getPut());
-            case PUT_IF_ABSENT -> putIfAbsent(context, entries, command.getPutIfAbsent());
-            case REMOVE -> remove(entries, command.getRemove());
-            case REPLACE -> replace(context, entries, command.getReplace());
+            case PUT -> put(context, entries, command.getPut(), binding);
+            case PUT_IF_ABSENT -> putIfAbsent(context, entries, command.getPutIfAbsent(), binding);
+            case REMOVE -> remove(context, entries, command.getRemove());
+            case REPLACE -> replace(context, entries, command.getReplace(), binding);
             case CLEAR -> clear(entries);
-            case POP_ITEM -> popItem(entries);
-            case UPDATE -> update(context, entries, command.getUpdate());
+            case POP_ITEM -> popItem(entries, command.getPopItem().getFirst());
+            case UPDATE -> update(context, entries, command.getUpdate(), binding);
             case OPERATION_NOT_SET -> CommandOutcome.unsupported();
         };
     }
 
-    private static CommandOutcome put(ApplyContext context, DictEditor entries, DictPut command) {
-        Ttl ttl = new Ttl(command.hasTtlNanos(), command.getTtlNanos());
-        CommandOutcome refusal = refusal(context, command.getKey(), command.getValue(), ttl);
+    private static CommandOutcome put(
+            ApplyContext context, DictEditor entries, DictPut command, @Nullable DictBinding binding) {
+        Lifetime lifetime = new Lifetime(command.hasTtlNanos(), command.getTtlNanos(), binding);
+        CommandOutcome refusal = refusal(context, entries, command.getKey(), command.getValue(), lifetime);
         if (refusal != null) {
             return refusal;
         }
         DictEntryRow previous = entries.find(command.getKey());
-        entries.put(command.getKey(), command.getValue(), ttl.nanos(), previous);
+        entries.put(command.getKey(), command.getValue(), lifetime.ttl(), binding, previous);
         return reply(previous, true);
     }
 
-    private static CommandOutcome putIfAbsent(ApplyContext context, DictEditor entries, DictPutIfAbsent command) {
-        Ttl ttl = new Ttl(command.hasTtlNanos(), command.getTtlNanos());
-        CommandOutcome refusal = refusal(context, command.getKey(), command.getValue(), ttl);
+    private static CommandOutcome putIfAbsent(
+            ApplyContext context, DictEditor entries, DictPutIfAbsent command, @Nullable DictBinding binding) {
+        Lifetime lifetime = new Lifetime(command.hasTtlNanos(), command.getTtlNanos(), binding);
+        CommandOutcome refusal = refusal(context, entries, command.getKey(), command.getValue(), lifetime);
         if (refusal != null) {
             return refusal;
         }
@@ -87,16 +98,19 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         if (previous != null) {
             return reply(previous, false);
         }
-        entries.put(command.getKey(), command.getValue(), ttl.nanos(), null);
+        entries.put(command.getKey(), command.getValue(), lifetime.ttl(), binding, null);
         return reply(null, true);
     }
 
-    private static CommandOutcome remove(DictEditor entries, DictRemove command) {
-        CommandOutcome refusal = refusal(command.getKey());
+    private static CommandOutcome remove(ApplyContext context, DictEditor entries, DictRemove command) {
+        CommandOutcome refusal = refusal(entries, command.getKey());
         if (refusal != null) {
             return refusal;
         }
         DictEntryRow previous = entries.find(command.getKey());
+        if (previous != null && command.hasIfBound() && !isBound(previous, context.session(), command.getIfBound())) {
+            return reply(null, false); // without the value, which the user may have no right to see
+        }
         if (previous == null
                 || (command.hasExpected() && !ValueRules.equal(previous.getValue(), command.getExpected()))) {
             return reply(previous, false);
@@ -105,9 +119,14 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         return reply(previous, true);
     }
 
-    private static CommandOutcome replace(ApplyContext context, DictEditor entries, DictReplace command) {
-        Ttl ttl = new Ttl(command.hasTtlNanos(), command.getTtlNanos());
-        CommandOutcome refusal = refusal(context, command.getKey(), command.getValue(), ttl);
+    private static boolean isBound(DictEntryRow entry, SessionId session, DictBinding binding) {
+        return entry.getSession() == session.value() && entry.getTag() == binding.getTag();
+    }
+
+    private static CommandOutcome replace(
+            ApplyContext context, DictEditor entries, DictReplace command, @Nullable DictBinding binding) {
+        Lifetime lifetime = new Lifetime(command.hasTtlNanos(), command.getTtlNanos(), binding);
+        CommandOutcome refusal = refusal(context, entries, command.getKey(), command.getValue(), lifetime);
         if (refusal != null) {
             return refusal;
         }
@@ -116,7 +135,7 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
                 || (command.hasExpected() && !ValueRules.equal(previous.getValue(), command.getExpected()))) {
             return reply(previous, false);
         }
-        entries.put(command.getKey(), command.getValue(), ttl.nanos(), previous);
+        entries.put(command.getKey(), command.getValue(), lifetime.ttl(), binding, previous);
         return reply(previous, true);
     }
 
@@ -125,8 +144,11 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         return CommandOutcome.acknowledged();
     }
 
-    private static CommandOutcome popItem(DictEditor entries) {
-        MapEntry last = entries.pop();
+    private static CommandOutcome popItem(DictEditor entries, boolean isFirst) {
+        if (isFirst && !entries.row().getSorted()) {
+            return new CommandOutcome.Refused(SortedKeys.notSorted());
+        }
+        MapEntry last = entries.pop(isFirst);
         return last == null
                 ? reply(null, false)
                 : reply(DictReply.newBuilder()
@@ -135,10 +157,11 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
                         .setPrevious(last.getValue()));
     }
 
-    private static CommandOutcome update(ApplyContext context, DictEditor entries, DictUpdate command) {
-        Ttl ttl = new Ttl(command.hasTtlNanos(), command.getTtlNanos());
+    private static CommandOutcome update(
+            ApplyContext context, DictEditor entries, DictUpdate command, @Nullable DictBinding binding) {
+        Lifetime lifetime = new Lifetime(command.hasTtlNanos(), command.getTtlNanos(), binding);
         for (MapEntry entry : command.getEntriesList()) {
-            CommandOutcome refusal = refusal(context, entry.getKey(), entry.getValue(), ttl);
+            CommandOutcome refusal = refusal(context, entries, entry.getKey(), entry.getValue(), lifetime);
             if (refusal != null) {
                 return refusal;
             }
@@ -153,39 +176,47 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
                 entries.keepReferences();
                 return tooHeavy;
             }
-            entries.put(entry.getKey(), entry.getValue(), ttl.nanos(), previous);
+            entries.put(entry.getKey(), entry.getValue(), lifetime.ttl(), binding, previous);
         }
         return CommandOutcome.acknowledged();
     }
 
     /**
-     * Time to live of an entry.
+     * Events that end an entry.
      *
-     * @param nanos 0 if it is not given: then the entry does not expire
+     * @param ttl time to live in nanoseconds; 0 if it is not given: then the entry does not expire
+     * @param binding null if the entry outlives the session
      */
-    private record Ttl(boolean isGiven, long nanos) {}
+    private record Lifetime(
+            boolean hasTtl, long ttl, @Nullable DictBinding binding) {}
 
-    private static @Nullable CommandOutcome refusal(ApplyContext context, Value key, Value value, Ttl ttl) {
-        CommandOutcome refusal = refusal(key);
+    private static @Nullable CommandOutcome refusal(
+            ApplyContext context, DictEditor entries, Value key, Value value, Lifetime lifetime) {
+        CommandOutcome refusal = refusal(entries, key);
         if (refusal != null) {
             return refusal;
         }
         String problem = ValueRules.problem(value);
-        if (problem == null && ttl.isGiven() && ttl.nanos() == 0) {
+        if (problem == null && lifetime.hasTtl() && lifetime.ttl() == 0) {
             problem = "the time to live is 0, but must be at least 1 ns; omit it for an entry that does not expire";
         }
-        return problem != null
+        refusal = problem != null
                 ? CommandOutcome.malformed(problem)
                 : context.references().refusal(value);
+        return refusal == null && lifetime.binding() != null ? entries.bindingRefusal() : refusal;
     }
 
-    private static @Nullable CommandOutcome refusal(Value key) {
+    private static @Nullable CommandOutcome refusal(DictEditor entries, Value key) {
         Refusal tooLarge = ValueRules.tooLarge(key);
         if (tooLarge != null) {
             return new CommandOutcome.Refused(tooLarge);
         }
         String problem = ValueRules.keyProblem(key);
-        return problem == null ? null : CommandOutcome.malformed(problem);
+        if (problem != null) {
+            return CommandOutcome.malformed(problem);
+        }
+        Refusal wrongType = DictKeys.wrongType(entries.row(), key);
+        return wrongType == null ? null : new CommandOutcome.Refused(wrongType);
     }
 
     private static CommandOutcome reply(@Nullable DictEntryRow previous, boolean done) {
@@ -202,18 +233,57 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
 
     @Override
     public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
+        boolean isSorted = parameters.getDict().getSorted();
+        if (isSorted && context.version() < ClusterVersions.SORTED_DICTS) {
+            return CommandOutcome.unsupported();
+        }
         insert(
                 context,
                 object,
-                DictRow.newBuilder().setContents(context.revision()).build());
+                DictRow.newBuilder()
+                        .setContents(context.revision())
+                        .setSorted(isSorted)
+                        .build());
         return null;
     }
 
     @Override
+    public Parameters persistentParameters(Parameters parameters) {
+        return parameters.getDict().getSorted()
+                ? parameters
+                : parameters.toBuilder()
+                        .setDict(DictParameters.getDefaultInstance())
+                        .build();
+    }
+
+    @Override
+    public void describe(Parameters parameters, ParameterText text) {
+        text.add("sorted", parameters.getDict().getSorted() ? "true" : "");
+    }
+
+    @Override
+    public List<Table<?>> tables() {
+        return List.of(Tables.DICTS, DictBindings.DICT_BINDINGS, DictBindings.DICT_HOLDERS);
+    }
+
+    @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
-        entries(context, object).abandon();
+        DictEditor entries = entries(context, object);
+        entries.abandon();
+        if (entries.row().getHolders() > 0) {
+            context.sweeps().add(Contents.DICT_HOLDERS, object.value());
+        }
         delete(context, object);
         return false;
+    }
+
+    /** Removes the entries that end with the session. */
+    @Override
+    public boolean releaseHoldings(ApplyContext context, ObjectId object, SessionId session, boolean expired) {
+        DictEditor entries = entries(context, object);
+        boolean isComplete = entries.removeBound(session);
+        entries.releaseReferences();
+        return isComplete;
     }
 
     /** Removes expired entries. */
@@ -242,7 +312,12 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
 
     @Override
     public SweepProgress sweep(ApplyContext context, Contents contents, long number, @Nullable Key from, int limit) {
-        return DictEditor.sweep(context, number, from, limit);
+        return switch (contents) {
+            case DICT -> DictEditor.sweep(context, number, from, limit);
+            case DICT_BINDINGS -> context.sweeps().remove(DictBindings.DICT_BINDINGS, number, from, limit, row -> {});
+            case DICT_HOLDERS -> context.sweeps().removeHolders(DictBindings.DICT_HOLDERS, number, from, limit);
+            default -> throw new IllegalArgumentException("a dict has no " + contents);
+        };
     }
 
     /** Answers a query for a dict. */
@@ -252,6 +327,7 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
 
     @Override
     protected void inspect(ReadContext context, ObjectId object, DictRow dict, Inspection.Builder inspection) {
-        inspection.setDict(DictInspection.newBuilder().setSize(dict.getSize()));
+        DictInspection.Builder state = DictInspection.newBuilder().setSize(dict.getSize());
+        inspection.setDict(dict.getBound() == 0 ? state : state.setBoundEntries(dict.getBound()));
     }
 }

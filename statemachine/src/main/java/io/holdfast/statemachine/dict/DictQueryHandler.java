@@ -9,8 +9,10 @@ import io.holdfast.protocol.v1.DictEntries;
 import io.holdfast.protocol.v1.DictFound;
 import io.holdfast.protocol.v1.DictPage;
 import io.holdfast.protocol.v1.DictQuery;
+import io.holdfast.protocol.v1.DictRange;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
@@ -41,12 +43,13 @@ final class DictQueryHandler {
                 containsKey(context.view(), dict, query.getContainsKey().getKey());
             case SIZE -> answer(DictAnswer.newBuilder().setSize(dict.getSize()));
             case PAGE -> page(context.view(), dict, query.getPage());
+            case RANGE -> range(context.view(), dict, query.getRange());
             case QUESTION_NOT_SET -> QueryRefusals.unsupported();
         };
     }
 
     private static Answer.Builder get(View view, DictRow dict, Value key) {
-        Answer.Builder refusal = refusal(key);
+        Answer.Builder refusal = refusal(dict, key);
         if (refusal != null) {
             return refusal;
         }
@@ -56,14 +59,13 @@ final class DictQueryHandler {
     }
 
     private static Answer.Builder containsKey(View view, DictRow dict, Value key) {
-        Answer.Builder refusal = refusal(key);
+        Answer.Builder refusal = refusal(dict, key);
         return refusal != null ? refusal : answer(DictAnswer.newBuilder().setContains(find(view, dict, key) != null));
     }
 
     private static Answer.Builder page(View view, DictRow dict, DictPage page) {
         if (page.getLimit() < 1 || page.getLimit() > Limits.PAGE_ROWS) {
-            return QueryRefusals.malformed(
-                    "a page must have 1 to " + Limits.PAGE_ROWS + " entries, not " + page.getLimit());
+            return invalidLimit(page.getLimit());
         }
         int max = Math.min(page.getLimit(), PAGE_ENTRIES);
         DictEntries.Builder entries = DictEntries.newBuilder();
@@ -91,6 +93,56 @@ final class DictQueryHandler {
         return answer(DictAnswer.newBuilder().setEntries(entries.setNext(after)));
     }
 
+    private static Answer.Builder invalidLimit(int limit) {
+        return QueryRefusals.malformed("a page must have 1 to " + Limits.PAGE_ROWS + " entries, not " + limit);
+    }
+
+    private static Answer.Builder range(View view, DictRow dict, DictRange range) {
+        Answer.Builder refusal = refusal(dict, range);
+        if (refusal != null) {
+            return refusal;
+        }
+        int max = Math.min(range.getLimit(), PAGE_ENTRIES);
+        DictEntries.Builder entries = DictEntries.newBuilder();
+        long bytes = 0;
+        Key last = null;
+        while (true) { // reads one more entry, so that the client need not ask for an empty page
+            int wanted = Math.min(CHUNK_ROWS, max - entries.getEntriesCount() + 1);
+            List<View.Row<DictEntryRow>> rows = SortedKeys.next(view, dict, range, last, wanted);
+            if (rows.isEmpty()) {
+                return answer(DictAnswer.newBuilder().setEntries(entries));
+            }
+            for (View.Row<DictEntryRow> row : rows) {
+                if (entries.getEntriesCount() == max || bytes >= Limits.PAGE_BYTES) {
+                    return answer(DictAnswer.newBuilder().setEntries(entries.setNext(1)));
+                }
+                MapEntry entry = MapEntry.newBuilder()
+                        .setKey(SortedKeys.keyOf(row))
+                        .setValue(row.row().getValue())
+                        .build();
+                add(entries, entry);
+                bytes += ValueWeight.read(entry.getKey()) + ValueWeight.read(entry.getValue());
+                last = row.key();
+            }
+        }
+    }
+
+    private static Answer.@Nullable Builder refusal(DictRow dict, DictRange range) {
+        if (!dict.getSorted()) {
+            return Answer.newBuilder().setRefused(SortedKeys.notSorted());
+        }
+        int bytes = Math.max(range.getFrom().size(), range.getTo().size());
+        if (bytes > Limits.KEY_BYTES) {
+            return Answer.newBuilder()
+                    .setRefused(Refusal.newBuilder()
+                            .setCode(RefusalCode.TOO_LARGE)
+                            .setBound("key-bytes")
+                            .setDetail("A bound of the range has " + bytes + " bytes. It can have at most "
+                                    + Limits.KEY_BYTES + "."));
+        }
+        return range.getLimit() < 1 || range.getLimit() > Limits.PAGE_ROWS ? invalidLimit(range.getLimit()) : null;
+    }
+
     private static void add(DictEntries.Builder page, MapEntry entry) {
         Value value = entry.getValue();
         if (Fingerprints.isIn(value)) {
@@ -106,7 +158,7 @@ final class DictQueryHandler {
     }
 
     private static MapEntry entry(View view, DictRow dict, Value key) {
-        Key entry = DictKeys.entry(dict.getContents(), key);
+        Key entry = DictKeys.entry(dict, key);
         return MapEntry.newBuilder()
                 .setKey(key)
                 .setValue(view.require(Tables.DICT_ENTRIES, entry).getValue())
@@ -114,17 +166,21 @@ final class DictQueryHandler {
     }
 
     private static @Nullable DictEntryRow find(View view, DictRow dict, Value key) {
-        Value stored = DictKeys.stored(view, dict.getContents(), key);
-        return view.get(Tables.DICT_ENTRIES, DictKeys.entry(dict.getContents(), stored));
+        Value stored = DictKeys.stored(view, dict, key);
+        return view.get(Tables.DICT_ENTRIES, DictKeys.entry(dict, stored));
     }
 
-    private static Answer.@Nullable Builder refusal(Value key) {
+    private static Answer.@Nullable Builder refusal(DictRow dict, Value key) {
         Refusal tooLarge = ValueRules.tooLarge(key);
         if (tooLarge != null) {
             return Answer.newBuilder().setRefused(tooLarge);
         }
         String problem = ValueRules.keyProblem(key);
-        return problem == null ? null : QueryRefusals.malformed(problem);
+        if (problem != null) {
+            return QueryRefusals.malformed(problem);
+        }
+        Refusal wrongType = DictKeys.wrongType(dict, key);
+        return wrongType == null ? null : Answer.newBuilder().setRefused(wrongType);
     }
 
     private static Answer.Builder answer(DictAnswer.Builder answer) {

@@ -409,7 +409,7 @@ final class DictModel extends ObjectModel {
                                         .toList())
                         && (answer.getDict().getEntries().getNext() == 0
                                 || entries.size() >= query.getPage().getLimit());
-            case QUESTION_NOT_SET -> false;
+            case RANGE, QUESTION_NOT_SET -> false;
         };
     }
 }

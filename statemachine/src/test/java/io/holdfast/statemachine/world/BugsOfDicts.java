@@ -101,7 +101,7 @@ final class BugsOfDicts {
                         "the contents of a deleted dict are not swept",
                         Set.of(Invariant.NOTHING_LEFT, Invariant.SEMANTICS),
                         "dict/DictMachine.java",
-                        "entries(context, object).abandon();",
+                        "entries.abandon();",
                         ""));
     }
 }

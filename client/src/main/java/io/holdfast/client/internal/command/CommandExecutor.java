@@ -78,6 +78,11 @@ public final class CommandExecutor {
         return owner == null ? guarded : guarded.boundTo(owner);
     }
 
+    /** Returns an executor without guards, for commands that give something back. */
+    public CommandExecutor unguarded() {
+        return new CommandExecutor(context, List.of(), bound);
+    }
+
     /** Returns an executor for one session. If that session is lost, calls fail and do not use the next one. */
     public CommandExecutor boundTo(Session session) {
         return new CommandExecutor(context, guards, session);

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over a dict in insertion order, page by page. Not thread-safe. */
+/** Iterates over a dict in its order, page by page. Not thread-safe. */
 final class DictIterator<T> implements Iterator<T> {
     /** Size of the first page. It is small, because many callers need only the first entries. */
     private static final int FIRST_PAGE = 100;

@@ -7,6 +7,7 @@ import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.KindDescriptor;
 import io.holdfast.protocol.v1.Inspection;
 
@@ -24,5 +25,13 @@ public final class DictKind implements KindDescriptor<DictInfo> {
     @Override
     public SharedDict<?, ?> open(ObjectRef object, DictInfo info, CommandExecutor executor, DynamicCodec codec) {
         return new RemoteDict<>(object, codec.objects(), codec.objects(), executor);
+    }
+
+    @Override
+    public SharedDict<?, ?> open(Inspection inspection, CommandExecutor executor, DynamicCodec codec) {
+        ObjectRef object = new ObjectRef(inspection.getObject(), inspection.getName());
+        return inspection.getParameters().getDict().getSorted()
+                ? new RemoteSortedDict<>(object, codec.typed(String.class), codec.objects(), executor)
+                : open(object, info(Inspections.identity(inspection), inspection), executor, codec);
     }
 }

@@ -5,6 +5,7 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DictBinding;
 import io.holdfast.protocol.v1.DictClear;
 import io.holdfast.protocol.v1.DictCommand;
 import io.holdfast.protocol.v1.DictContainsKey;
@@ -24,6 +25,7 @@ import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +33,38 @@ import org.jspecify.annotations.Nullable;
  * Creates the commands and queries of a dict.
  *
  * @param ttlNanos the time to live of written entries; 0 if they do not expire
+ * @param binding the binding of written entries; null if they outlive the session
+ * @param bounds the keys that pages have; null if the dict is not sorted
  */
-record DictRequests(ObjectRef object, long ttlNanos) {
+record DictRequests(
+        ObjectRef object,
+        long ttlNanos,
+        @Nullable DictBinding binding,
+        @Nullable KeyBounds bounds) {
+
+    DictRequests(ObjectRef object, @Nullable KeyBounds bounds) {
+        this(object, 0, null, bounds);
+    }
+
+    DictRequests expiringAfter(long nanos) {
+        return new DictRequests(object, nanos, binding, bounds);
+    }
+
+    DictRequests boundToSession(long tag) {
+        return new DictRequests(
+                object, ttlNanos, DictBinding.newBuilder().setTag(tag).build(), bounds);
+    }
+
+    DictRequests within(KeyBounds keys) {
+        return new DictRequests(object, ttlNanos, binding, keys);
+    }
 
     <T extends @Nullable Object> TypedCommand<T> put(Value key, Value value, Function<DictReply, T> reader) {
         DictPut.Builder put = DictPut.newBuilder().setKey(key).setValue(value);
         if (ttlNanos != 0) {
             put.setTtlNanos(ttlNanos);
         }
-        return operation(DictCommand.newBuilder().setPut(put), reader);
+        return operation(write().setPut(put), reader);
     }
 
     <T extends @Nullable Object> TypedCommand<T> putIfAbsent(Value key, Value value, Function<DictReply, T> reader) {
@@ -47,7 +72,7 @@ record DictRequests(ObjectRef object, long ttlNanos) {
         if (ttlNanos != 0) {
             put.setTtlNanos(ttlNanos);
         }
-        return operation(DictCommand.newBuilder().setPutIfAbsent(put), reader);
+        return operation(write().setPutIfAbsent(put), reader);
     }
 
     TypedCommand<@Nullable Void> update(List<MapEntry> entries) {
@@ -55,11 +80,22 @@ record DictRequests(ObjectRef object, long ttlNanos) {
         if (ttlNanos != 0) {
             update.setTtlNanos(ttlNanos);
         }
-        return operation(DictCommand.newBuilder().setUpdate(update), reply -> null);
+        return operation(write().setUpdate(update), reply -> null);
     }
 
     <T extends @Nullable Object> TypedCommand<T> popItem(Function<DictReply, T> reader) {
         return operation(DictCommand.newBuilder().setPopItem(DictPopItem.getDefaultInstance()), reader);
+    }
+
+    <T extends @Nullable Object> TypedCommand<T> popFirst(Function<DictReply, T> reader) {
+        return operation(
+                DictCommand.newBuilder().setPopItem(DictPopItem.newBuilder().setFirst(true)), reader);
+    }
+
+    /** Removes an entry if it still has the binding of these requests. */
+    TypedCommand<@Nullable Void> removeIfBound(Value key) {
+        DictRemove.Builder remove = DictRemove.newBuilder().setKey(key).setIfBound(Objects.requireNonNull(binding));
+        return operation(DictCommand.newBuilder().setRemove(remove), reply -> null);
     }
 
     <T extends @Nullable Object> TypedCommand<T> remove(
@@ -80,7 +116,7 @@ record DictRequests(ObjectRef object, long ttlNanos) {
         if (ttlNanos != 0) {
             replace.setTtlNanos(ttlNanos);
         }
-        return operation(DictCommand.newBuilder().setReplace(replace), reader);
+        return operation(write().setReplace(replace), reader);
     }
 
     TypedCommand<@Nullable Void> clear() {
@@ -109,11 +145,21 @@ record DictRequests(ObjectRef object, long ttlNanos) {
                 answer -> answer.getDict().getSize());
     }
 
-    TypedQuery<DictEntries> page(long after, int limit) {
+    /** Reads the first page, or the one after a page that is not the last, in the order of the dict. */
+    TypedQuery<DictEntries> page(@Nullable DictEntries previous, int limit) {
+        DictQuery.Builder query = DictQuery.newBuilder();
+        if (bounds == null) {
+            query.setPage(DictPage.newBuilder()
+                    .setAfter(previous == null ? 0 : previous.getNext())
+                    .setLimit(limit));
+        } else if (previous == null) {
+            query.setRange(bounds.query(limit));
+        } else {
+            Value last = previous.getEntries(previous.getEntriesCount() - 1).getKey();
+            query.setRange(bounds.after(last.getTextBytes()).query(limit));
+        }
         return new TypedQuery<>(
-                query(DictQuery.newBuilder()
-                        .setPage(DictPage.newBuilder().setAfter(after).setLimit(limit))),
-                answer -> withFingerprints(answer.getDict().getEntries()));
+                query(query), answer -> withFingerprints(answer.getDict().getEntries()));
     }
 
     /** Returns the page with its fingerprints in their values. */
@@ -126,6 +172,12 @@ record DictRequests(ObjectRef object, long ttlNanos) {
                 .forEach((index, fingerprint) ->
                         joined.getEntriesBuilder(index).getValueBuilder().setFingerprint(fingerprint));
         return joined.build();
+    }
+
+    private DictCommand.Builder write() {
+        return binding == null
+                ? DictCommand.newBuilder()
+                : DictCommand.newBuilder().setBinding(binding);
     }
 
     private <T extends @Nullable Object> TypedCommand<T> operation(

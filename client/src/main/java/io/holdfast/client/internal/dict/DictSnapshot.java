@@ -101,10 +101,16 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
     }
 
     private <R> PagedRead<DictEntries, R> reading(Function<Iterator<MapEntry>, R> reader) {
+        return reading(Long.MAX_VALUE, reader);
+    }
+
+    /** Returns a read whose reader takes at most {@code limit} entries. */
+    <R> PagedRead<DictEntries, R> reading(long limit, Function<Iterator<MapEntry>, R> reader) {
+        int firstPage = (int) Math.min(limit, EntryPages.PAGE);
         return new PagedRead<>(
-                requests.page(0, EntryPages.PAGE),
-                first -> first.getNext() == 0,
+                requests.page(null, firstPage),
+                first -> first.getNext() == 0 || first.getEntriesCount() == limit,
                 first -> reader.apply(first.getEntriesList().iterator()),
-                cursor -> reader.apply(new EntryPages(requests, cursor::query, EntryPages.PAGE)));
+                cursor -> reader.apply(new EntryPages(requests, cursor::query, firstPage)));
     }
 }

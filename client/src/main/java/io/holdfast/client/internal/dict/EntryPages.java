@@ -8,14 +8,14 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
 
-/** Iterates over the encoded entries of a dict in insertion order, page by page. */
+/** Iterates over the encoded entries of a dict in its order, page by page. */
 final class EntryPages implements Iterator<MapEntry> {
     static final int PAGE = 1_000;
 
     private final DictRequests requests;
     private final Function<TypedQuery<DictEntries>, DictEntries> asker;
     private Iterator<MapEntry> page;
-    private long after;
+    private DictEntries last;
 
     /**
      * Reads the first page.
@@ -26,19 +26,15 @@ final class EntryPages implements Iterator<MapEntry> {
     EntryPages(DictRequests requests, Function<TypedQuery<DictEntries>, DictEntries> asker, int first) {
         this.requests = requests;
         this.asker = asker;
-        this.page = read(first);
-    }
-
-    private Iterator<MapEntry> read(int limit) {
-        DictEntries entries = asker.apply(requests.page(after, limit));
-        after = entries.getNext();
-        return entries.getEntriesList().iterator();
+        this.last = asker.apply(requests.page(null, first));
+        this.page = last.getEntriesList().iterator();
     }
 
     @Override
     public boolean hasNext() {
-        while (!page.hasNext() && after != 0) {
-            page = read(PAGE);
+        while (!page.hasNext() && last.getNext() != 0) {
+            last = asker.apply(requests.page(last, PAGE));
+            page = last.getEntriesList().iterator();
         }
         return page.hasNext();
     }

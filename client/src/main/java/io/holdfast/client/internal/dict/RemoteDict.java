@@ -3,6 +3,7 @@ package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.dict.DictInfo;
+import io.holdfast.client.dict.Registration;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.dict.StaleDict;
 import io.holdfast.client.internal.command.CommandExecutor;
@@ -23,14 +24,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A dict of the cluster. */
-public final class RemoteDict<K, V> extends DictMap<K, V> {
+public sealed class RemoteDict<K, V> extends DictMap<K, V> permits RemoteSortedDict {
     private final ObjectRef object;
 
     RemoteDict(ObjectRef object, Codec<K> keys, Codec<V> values, CommandExecutor executor) {
-        this(new DictRequests(object, 0), EntryCodec.of(keys, values, executor));
+        this(new DictRequests(object, null), EntryCodec.of(keys, values, executor));
     }
 
-    private RemoteDict(DictRequests requests, EntryCodec<K, V> codec) {
+    RemoteDict(DictRequests requests, EntryCodec<K, V> codec) {
         super(requests, codec);
         this.object = requests.object();
     }
@@ -77,10 +78,33 @@ public final class RemoteDict<K, V> extends DictMap<K, V> {
 
     @Override
     public RemoteDict<K, V> expiringAfter(Duration ttl) {
+        return new RemoteDict<>(expiring(ttl), codec);
+    }
+
+    final DictRequests expiring(Duration ttl) {
         if (ttl.isZero() || ttl.isNegative()) {
             throw new IllegalArgumentException("The time to live is not positive: " + ttl);
         }
-        return new RemoteDict<>(new DictRequests(object, Timeouts.nanos(ttl)), codec);
+        return requests.expiringAfter(Timeouts.nanos(ttl));
+    }
+
+    @Override
+    public SharedDict<K, V> boundToSession() {
+        return new RemoteDict<>(requests.boundToSession(0), codec);
+    }
+
+    @Override
+    public Registration register(K key, V value) {
+        return Registrations.of(executor)
+                .create(executor, requests, codec.key(key), codec.value(value))
+                .begin();
+    }
+
+    @Override
+    public CompletableFuture<Registration> registerAsync(K key, V value) {
+        return Registrations.of(executor)
+                .create(executor, requests, codec.key(key), codec.value(value))
+                .beginAsync();
     }
 
     @Override

@@ -98,6 +98,11 @@ public final class SessionKeeper implements AutoCloseable {
         return closing ? SessionState.CLOSED : session.state();
     }
 
+    /** Adds a listener for later changes of the state, for the life of the client. */
+    public void addListener(SessionStateListener listener) {
+        notifier.add(listener);
+    }
+
     public boolean isClosing() {
         return closing;
     }
