@@ -110,6 +110,17 @@ public final class Limits {
     /** Maximum number of prefixes with a quota. */
     public static final int QUOTAS = 1_000;
 
+    /** Maximum number of feeds of a cluster. */
+    public static final int FEEDS = 10_000;
+    /** Maximum number of feeds that one user has created, in a cluster with authentication. */
+    public static final int FEEDS_PER_USER = 1_000;
+    /** Log time after its last renewal at which a feed ends, in nanoseconds: ten minutes. */
+    public static final long FEED_TTL_NANOS = 600_000_000_000L;
+    /** Maximum size of the events of all feeds, in bytes. The oldest ones are removed first. */
+    public static final long HISTORY_BYTES = 64L << 20;
+    /** Log time after which an event is removed, in nanoseconds: five minutes. */
+    public static final long HISTORY_NANOS = 300_000_000_000L;
+
     /** Maximum number of grants of one role. */
     public static final int GRANTS_PER_ROLE = 256;
 

@@ -12,6 +12,7 @@ import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Timers;
+import io.holdfast.statemachine.history.HistoryState;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.SnapshotView;
@@ -65,6 +66,11 @@ public final class Kernel implements AutoCloseable {
     /** Returns the current access rules. Any thread may call this method. */
     public Policy policy() {
         return applier.policy();
+    }
+
+    /** Returns the feeds and the bounds of the history after the last entry. Any thread may call this method. */
+    public HistoryState history() {
+        return applier.history();
     }
 
     /** Returns the number of open sessions. */

@@ -126,6 +126,9 @@ public final class Kinds implements KindRegistry {
             case CANCEL ->
                 general(context -> context.waiters().cancel(command.getCancel().getSequence()))
                         .givingBackIf(true);
+            case SUBSCRIBE ->
+                general(context ->
+                        context.feeds().subscribe(command.getSubscribe().getFeed()));
             case REFUSED -> general(context -> new CommandOutcome.Refused(command.getRefused()));
             case OPERATION_NOT_SET -> general(context -> CommandOutcome.unsupported());
             case LOCK -> {

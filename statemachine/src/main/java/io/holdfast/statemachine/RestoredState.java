@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.rows.HistoryHeadRow;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Position;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
@@ -25,14 +28,14 @@ public final class RestoredState {
     /** Empty entry. It names a budget, because an entry without one has the rules of the first release. */
     private static final LogEntry PULSE = LogEntry.newBuilder().setWork(50_000).build();
 
-    /** Queues that are changed with one write. */
+    /** Rows that are changed with one write. */
     private static final int CHUNK_ROWS = 1_000;
 
     private RestoredState() {}
 
     /**
-     * Finishes the work of committed entries, moves the revision, the ids of new items and the index ahead, and lets
-     * all sessions expire. Log time does not advance. No other kernel may use the store meanwhile.
+     * Finishes the work of committed entries, moves the revision, the ids of new items and the index ahead, ends all
+     * feeds, and lets all sessions expire. Log time does not advance. No other kernel may use the store meanwhile.
      *
      * @param revision number above all revisions, item ids and indexes that the old cluster has reached, also after
      *     this state
@@ -45,6 +48,7 @@ public final class RestoredState {
             finish(kernel, PULSE);
         }
         advance(new Rows(store), revision);
+        dropHistory(store, revision);
         advanceQueues(new Rows(store), revision); // before the sessions end, because that adds dead letters
         try (Kernel kernel = new Kernel(store)) {
             finish(kernel, expiryOfAll(kernel.view()));
@@ -68,6 +72,32 @@ public final class RestoredState {
         }
         rows.update(Tables.META, Tables.META.key(), ahead.build());
         rows.commit();
+    }
+
+    /** Removes all feeds and events. Otherwise a watch could continue across the writes that the state lacks. */
+    private static void dropHistory(Store store, long revision) {
+        Rows rows = new Rows(store);
+        rows.setVersion(ClusterVersions.of(EntryApplier.meta(rows).getVersion()));
+        if (rows.version() >= ClusterVersions.WATCHES) {
+            removeAll(rows, Tables.FEEDS);
+            removeAll(rows, Tables.HISTORY);
+            HistoryHeadRow empty = HistoryHeadRow.newBuilder()
+                    .setFloor(revision)
+                    .setEnd(revision)
+                    .build();
+            rows.upsert(Tables.HISTORY_HEAD, Tables.HISTORY_HEAD.key(), empty);
+            rows.commit();
+        }
+    }
+
+    private static <R extends MessageLite> void removeAll(Rows rows, Table<R> table) {
+        Key end = table.key().afterPrefix();
+        List<View.Row<R>> some = rows.some(table, table.key(), end, CHUNK_ROWS);
+        while (!some.isEmpty()) {
+            some.forEach(rows::delete);
+            rows.commit();
+            some = rows.some(table, some.get(some.size() - 1).key().next(), end, CHUNK_ROWS);
+        }
     }
 
     /** Lets each queue continue above an id. Its items keep theirs. A gap between ids is valid in all versions. */

@@ -15,6 +15,9 @@ import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.history.HistoryPage;
+import io.holdfast.statemachine.history.HistoryReader;
+import io.holdfast.statemachine.history.WatchFilter;
 import io.holdfast.statemachine.lock.LockWaitGraph;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.ObjectRow;
@@ -144,6 +147,17 @@ public final class StateCursor implements AutoCloseable {
     public synchronized @Nullable String nameForRights(long object) {
         ObjectRow row = closed ? null : ObjectRegistry.find(context().view(), new ObjectId(object));
         return row == null ? null : ObjectRights.nameOf(row);
+    }
+
+    /**
+     * Returns the events of a watch after a position; see {@link HistoryReader#read}. The cursor must be one of {@link
+     * Kernel#openCursor}, because an entry writes its events at its end.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized HistoryPage history(WatchFilter filter, long after, long maxBytes) {
+        requireOpen();
+        return new HistoryReader(context().view(), revision).read(filter, after, maxBytes);
     }
 
     /** Returns whether an object has this name; false if the cursor is closed. */

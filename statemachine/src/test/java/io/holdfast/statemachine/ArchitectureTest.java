@@ -35,6 +35,7 @@ class ArchitectureTest {
             ROOT + ".store",
             ROOT + ".values",
             ROOT + ".access",
+            ROOT + ".history",
             ROOT + ".core",
             ROOT + ".cells");
 

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.statemachine.history.Watcher;
 import java.util.List;
 import java.util.Map;
 
@@ -36,6 +37,7 @@ final class KindDsls {
                         .setDrop(DropHandle.newBuilder()
                                 .setObject(script.object(rest.get(0)).value()));
             case "delete" -> Script.deleting(rest.get(0));
+            case "subscribe" -> Watcher.subscribing(rest.get(0));
             case "cancel" -> Script.cancelling(Long.parseLong(rest.get(0)));
             default -> {
                 String[] verb = words.get(0).split("\\.", 2);

@@ -451,6 +451,7 @@ public final class Script {
                 objects.put(name, new ObjectId(reply.getOpened().getObject()));
                 yield reply.getOpened().getCreated() ? "created" : "opened";
             }
+            case SUBSCRIBED -> reply.getSubscribed().getSince() == reply.getRevision() ? "subscribed" : "renewed";
             case LOCK -> KindDsls.reply(this, "lock", reply);
             case VALUE -> KindDsls.reply(this, "value", reply);
             case DICT -> KindDsls.reply(this, "dict", reply);

@@ -34,13 +34,16 @@ public record CommandCheck(ObjectRights rights) {
         return null;
     }
 
-    /** Returns why a user may not open, create or delete, as far as the policy alone decides; null otherwise. */
+    /** Returns why a user may not open, create, delete or subscribe, as far as the policy decides; else null. */
     public static @Nullable Refusal nameRefusal(Policy policy, long user, Command command) {
         if (command.hasOpen()) {
             String name = command.getOpen().getName();
             boolean hasAny = Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE, Right.RIGHT_MANAGE)
                     .anyMatch(right -> policy.allows(user, right, name));
             return hasAny ? null : policy.denial(user, Right.RIGHT_READ, quoted(name) + ", and all other rights to it");
+        }
+        if (command.hasSubscribe()) {
+            return policy.watchRefusal(user, command.getSubscribe().getFeed());
         }
         if (command.hasCreate() && !policy.allowsSomewhere(user, Right.RIGHT_CREATE)) {
             return policy.denial(user, Right.RIGHT_CREATE, "any name, which an anonymous object needs");

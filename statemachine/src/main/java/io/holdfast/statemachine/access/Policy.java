@@ -3,6 +3,7 @@ package io.holdfast.statemachine.access;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.v1.AccessRules;
+import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
@@ -104,6 +105,20 @@ public final class Policy {
         return Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_MANAGE)
                 .anyMatch(right ->
                         hasGrant(user, right, grant -> grant.getPrefix() && prefix.startsWith(grant.getName())));
+    }
+
+    /** Returns why the user may not watch the feed; null if one grant lets it read all names of the feed. */
+    public @Nullable Refusal watchRefusal(long user, Feed feed) {
+        Grant wanted = Grant.newBuilder()
+                .setRight(Right.RIGHT_READ)
+                .setName(feed.getName())
+                .setPrefix(feed.getPrefix())
+                .build();
+        if (has(user, wanted)) {
+            return null;
+        }
+        String name = CommandCheck.quoted(feed.getName());
+        return denial(user, Right.RIGHT_READ, feed.getPrefix() ? "all names that begin with " + name : name);
     }
 
     /** Returns the first grant that lets the user create objects; null for an administrator, or if there is none. */

@@ -84,7 +84,7 @@ public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
         if (change.update() != null) {
             long bits = array.codec().encode(change.update());
             array.chunks().write(context.rows(), array.cell(index), place -> bits);
-            context.changed(array.object());
+            context.events().changed(array.object());
         }
         return change.outcome();
     }
@@ -112,7 +112,7 @@ public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
         }
         if (selected.count() > 0) {
             array.chunks().write(context.rows(), selected, array.codec().encode(command.getCells()));
-            context.changed(array.object());
+            context.events().changed(array.object());
         }
         return CommandOutcome.acknowledged();
     }

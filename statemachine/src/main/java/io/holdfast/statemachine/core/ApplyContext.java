@@ -17,6 +17,8 @@ public final class ApplyContext extends EntryContext {
     private final Guards guards = new Guards(this);
     private final Timers timers = new Timers(this);
     private final UsageLedger usage = new UsageLedger(this, () -> access().policy());
+    private final Feeds feeds = new Feeds(this);
+    private final Events events = new Events(this, feeds);
 
     // These call each other and the machines: the end of a wait may delete an object, which ends further waits.
     private final Replies replies = new Replies(this);
@@ -82,6 +84,16 @@ public final class ApplyContext extends EntryContext {
     /** Returns the usage of objects. */
     public UsageLedger usage() {
         return usage;
+    }
+
+    /** Returns the names and prefixes whose events are kept. */
+    public Feeds feeds() {
+        return feeds;
+    }
+
+    /** Returns the recorder of the changes that watches report. */
+    public Events events() {
+        return events;
     }
 
     Replies replies() {

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
-import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.SessionEnded;
+import io.holdfast.protocol.v1.WatchEvent;
+import io.holdfast.statemachine.history.Batch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of the application of one log entry: outcomes and events for sessions, the objects that changed, and the work
- * that is left. Only the leader uses it, to answer its clients.
+ * Result of the application of one log entry: outcomes for sessions, events for watches, and the work that is left. The
+ * leader answers its clients from it, and each node its watchers.
  */
 public final class ApplyResult {
     private final List<Completion> completions = new ArrayList<>();
@@ -22,7 +23,8 @@ public final class ApplyResult {
     private final List<ParkedCommand> parked = new ArrayList<>();
     private final List<RequestOutcome> requests = new ArrayList<>();
     private final List<String> limitsReached = new ArrayList<>();
-    private final List<ObjectChange> changes = new ArrayList<>();
+    private final List<Batch> batches = new ArrayList<>();
+    private final List<WatchEvent> openEvents = new ArrayList<>();
     private final long index;
     private boolean revoking;
     private int marks;
@@ -95,13 +97,9 @@ public final class ApplyResult {
         return Collections.unmodifiableList(parked);
     }
 
-    /**
-     * Returns the changes of objects, each once, in the order in which they first occurred. Changes that were undone
-     * are left out, and so are rows that a {@link Migration} only converts. Each change belongs to a changed row, so
-     * the work of the entry bounds the list. Each call builds a new list.
-     */
-    public List<ObjectChange> changes() {
-        return changes.stream().distinct().toList();
+    /** Returns the batches that the entry has added to the history, in their order. */
+    public List<Batch> batches() {
+        return Collections.unmodifiableList(batches);
     }
 
     /** Returns the number of items, of this entry and of earlier ones, that later entries will apply. */
@@ -190,12 +188,13 @@ public final class ApplyResult {
         parked.add(new ParkedCommand(session, sequence));
     }
 
-    /** Adds a change. Only {@link #changes} removes all repetitions, so that a write needs no search. */
-    void addChange(ObjectId object, ObjectChange.Type type) {
-        ObjectChange change = new ObjectChange(object, type);
-        if (changes.isEmpty() || !changes.get(changes.size() - 1).equals(change)) {
-            changes.add(change);
-        }
+    /** Returns the events of the current step, to be changed. */
+    List<WatchEvent> openEvents() {
+        return openEvents;
+    }
+
+    void addBatch(Batch batch) {
+        batches.add(batch);
     }
 
     void addOpened(SessionId session) {
@@ -211,16 +210,16 @@ public final class ApplyResult {
     }
 
     /** Point to which {@link #rollback} returns. */
-    record Savepoint(int completions, int parked, int changes) {}
+    record Savepoint(int completions, int parked, int events) {}
 
     Savepoint savepoint() {
-        return new Savepoint(completions.size(), parked.size(), changes.size());
+        return new Savepoint(completions.size(), parked.size(), openEvents.size());
     }
 
-    /** Removes the outcomes, parked commands and changes that were added since the savepoint. */
+    /** Removes the outcomes, parked commands and events that were added since the savepoint. */
     void rollback(Savepoint savepoint) {
         completions.subList(savepoint.completions(), completions.size()).clear();
         parked.subList(savepoint.parked(), parked.size()).clear();
-        changes.subList(savepoint.changes(), changes.size()).clear();
+        openEvents.subList(savepoint.events(), openEvents.size()).clear();
     }
 }

@@ -139,6 +139,7 @@ final class DeferredWork {
                 drop(pending.table, key); // otherwise every entry would meet the fault again
             }
             context.usage().settle(); // the next part may depend on a quota
+            context.events().seal();
             turns += i == 0 || share >= WorkBudget.LEAST_SHARE ? 1 : 0;
         }
         boolean isAtEnd = turns == rows.size() && turns < MAX_ROWS_PER_ENTRY;

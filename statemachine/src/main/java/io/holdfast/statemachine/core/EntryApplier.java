@@ -17,6 +17,7 @@ import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.history.HistoryState;
 import io.holdfast.statemachine.log.ExpireSessions;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
@@ -53,8 +54,10 @@ public final class EntryApplier {
     private final ApplyContext context;
     private final Backlog backlog;
     private final Migration migration;
+    private final History history;
 
     private volatile MetaRow meta;
+    private volatile HistoryState historyState;
 
     /** Continues from the state in the store. */
     public EntryApplier(Store store, KindRegistry kinds) {
@@ -62,9 +65,13 @@ public final class EntryApplier {
         this.context = new ApplyContext(rows, kinds);
         this.backlog = new Backlog(context, context.usage(), this::apply);
         this.migration = new Migration(context);
+        this.history = new History(context);
         this.meta = meta(rows);
         context.access().load();
         context.usage().quotas().load();
+        context.feeds().load();
+        history.load();
+        this.historyState = history.state(meta.getRevision(), context.feeds());
         if (meta.getVersion() > ClusterVersions.LATEST) {
             throw new IllegalStateException(
                     "the state has version " + meta.getVersion() + ", but this release supports versions up to "
@@ -86,6 +93,11 @@ public final class EntryApplier {
     /** Returns the current access rules. Any thread may call this. */
     public Policy policy() {
         return context.access().policy();
+    }
+
+    /** Returns the feeds and the bounds of the committed history. Any thread may call this. */
+    public HistoryState history() {
+        return historyState;
     }
 
     /** Returns the committed rows, for the thread that applies. */
@@ -134,6 +146,7 @@ public final class EntryApplier {
         rows.forgetWorkSince(0); // the leader reads rows between entries, for its gateway
         long now = Math.max(meta.getLogTime(), entry.getTimeNanos());
         context.begin(index, term, now, meta, WorkBudget.of(entry, meta));
+        context.events().seal();
         raiseVersion(entry.getVersion());
         long migrationWork = migration.resume() + context.usage().resumeCount();
         context.limitWork(context.budget().timers());
@@ -141,6 +154,7 @@ public final class EntryApplier {
         context.deferred().resume();
         context.limitWork(context.budget().deferred());
         context.access().resume();
+        context.events().seal();
         context.limitWork(context.budget().items());
         context.result().setWorkBeforeItems(rows.work());
         backlog.apply(entry, listener);
@@ -150,6 +164,7 @@ public final class EntryApplier {
         ApplyResult result = context.commit();
         result.setRevoking(context.access().isRevoking());
         meta = meta(rows);
+        historyState = history.state(meta.getRevision(), context.feeds());
         result.setRemaining(Backlog.length(meta), Backlog.length(meta) > 0 || earliestTimer() <= now);
         return result;
     }
@@ -171,7 +186,7 @@ public final class EntryApplier {
         context.usage().watchRows();
     }
 
-    /** Removes this entry's share of the unreachable rows. */
+    /** Removes this entry's share of the unreachable rows, of the history and of the feeds. */
     private void removeUnreachable() {
         long max = context.budget().removal(rows.work());
         context.limitWork(max);
@@ -179,6 +194,9 @@ public final class EntryApplier {
         context.limitWork(max);
         context.garbage().collect();
         context.sweeps().sweep();
+        context.events().seal();
+        history.update();
+        context.feeds().endOverdue();
     }
 
     private void apply(LogItem item, long term) {
@@ -200,6 +218,8 @@ public final class EntryApplier {
                         "begin garbage collection", () -> context.garbage().begin(item.getCollect()));
             case ITEM_NOT_SET -> throw LogEntryParser.unknownItem(context.index());
         }
+        context.feeds().settle();
+        context.events().seal();
     }
 
     private void apply(SessionCommand item) {
@@ -334,6 +354,7 @@ public final class EntryApplier {
                 context.waiters().clearTimeout(timer.object(), timer.ticket());
             }
         }
+        context.events().seal();
     }
 
     private void expire(Timers.Due timer) {

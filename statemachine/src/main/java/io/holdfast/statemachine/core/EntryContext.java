@@ -64,7 +64,6 @@ public abstract class EntryContext {
 
     /** Writes all changes of the entry to the store, in one batch. */
     ApplyResult commit() {
-
         result.setWork(rows.work());
         meta.setAppliedIndex(index).setAppliedTerm(term).setLogTime(now).setRevision(revision);
         rows.upsert(Tables.META, Tables.META.key(), meta.build());
@@ -126,6 +125,11 @@ public abstract class EntryContext {
         return current;
     }
 
+    /** Returns whether the command of a session is being applied. */
+    boolean isInCommand() {
+        return session != null;
+    }
+
     /** Returns the sequence of the command that is being applied. */
     long sequence() {
         return sequence;
@@ -155,22 +159,9 @@ public abstract class EntryContext {
         return rows;
     }
 
-    /** Replaces the row with the id of an object as its key, and reports the change. */
+    /** Replaces the row with the id of an object as its key. */
     public <R extends MessageLite> void write(Table<R> table, ObjectId object, R row) {
         rows.update(table, table.key(object.value()), row);
-        changed(object);
-    }
-
-    /** Reports that rows of an existing object were changed without a {@link #write}, for example only its contents. */
-    public void changed(ObjectId object) {
-        result.addChange(object, ObjectChange.Type.WRITTEN);
-    }
-
-    /** Reports the same as {@link #changed}, unless the object was deleted before. */
-    void changedIfExists(ObjectId object) {
-        if (rows.uncounted(() -> rows.get(Tables.OBJECTS, Tables.OBJECTS.key(object.value())) != null)) {
-            changed(object);
-        }
     }
 
     /** Returns a context for queries, which read the changes that the entry has made so far. */

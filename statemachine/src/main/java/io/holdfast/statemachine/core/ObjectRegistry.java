@@ -10,6 +10,8 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.Kind;
+import io.holdfast.protocol.v1.ObjectCreated;
+import io.holdfast.protocol.v1.ObjectDeleted;
 import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
@@ -158,7 +160,6 @@ public final class ObjectRegistry {
         if (refusal == null) {
             row.setKind(kind).setParameters(machine.persistentParameters(parameters));
             context.rows().insert(Tables.OBJECTS, key(object), row.build());
-            context.result().addChange(object, ObjectChange.Type.CREATED);
         }
         return refusal;
     }
@@ -172,6 +173,10 @@ public final class ObjectRegistry {
         }
         NameRow bound = NameRow.newBuilder().setObject(object.value()).build();
         context.rows().insert(Tables.NAMES, Tables.NAMES.key(name), bound);
+        if (context.feeds().covers(name)) {
+            context.events().record(object, event -> event.setCreated(ObjectCreated.getDefaultInstance()));
+            context.machine(kind).recordInitialState(context, object);
+        }
         return opened(object, true);
     }
 
@@ -216,6 +221,8 @@ public final class ObjectRegistry {
             unnamed.setFormerName(name);
         }
         context.references().update(object, unnamed.build());
+        context.events()
+                .record(object, name, row.getKind(), event -> event.setDeleted(ObjectDeleted.getDefaultInstance()));
         return CommandOutcome.decided(true);
     }
 

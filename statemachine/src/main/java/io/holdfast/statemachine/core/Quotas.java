@@ -149,7 +149,7 @@ final class Quotas {
         return found;
     }
 
-    private static String commonPrefix(String one, String other) {
+    static String commonPrefix(String one, String other) {
         int length = 0;
         while (length < Math.min(one.length(), other.length()) && one.charAt(length) == other.charAt(length)) {
             length++;

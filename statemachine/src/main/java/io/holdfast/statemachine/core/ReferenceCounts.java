@@ -121,7 +121,6 @@ public final class ReferenceCounts {
         context.garbage().deleted(object);
         boolean mayHaveWaiters = context.machine(row.getKind()).destroy(context, object);
         context.rows().delete(Tables.OBJECTS, ObjectRegistry.key(object));
-        context.result().addChange(object, ObjectChange.Type.DELETED);
         if (mayHaveWaiters) {
             context.deferred().refuseWaiters(object, null);
         }

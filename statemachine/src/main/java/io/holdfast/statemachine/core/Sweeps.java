@@ -98,10 +98,12 @@ public final class Sweeps {
     /** Removes rows with the key {@code object | session}, and the holdings of these sessions. */
     public SweepProgress removeHolders(Table<?> table, long object, @Nullable Key from, int limit) {
         ObjectId held = new ObjectId(object);
-        return removeKeys(table, object, from, limit, key -> {
-            context.sessions().removeHolding(new SessionId(key.number(1)), held);
-            context.changedIfExists(held); // an unreachable object exists until the collection has ended
-        });
+        return removeKeys(
+                table,
+                object,
+                from,
+                limit,
+                key -> context.sessions().removeHolding(new SessionId(key.number(1)), held));
     }
 
     /** Returns whether there may be contents to remove. Any thread may call this. */

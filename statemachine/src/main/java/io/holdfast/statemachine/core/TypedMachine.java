@@ -91,7 +91,7 @@ public abstract class TypedMachine<R extends MessageLite, C> implements KindMach
         context.rows().insert(table, table.key(object.value()), row);
     }
 
-    /** Replaces the head row, and names the object in {@link ApplyResult#changes}. */
+    /** Replaces the head row. */
     protected final void write(ApplyContext context, ObjectId object, R row) {
         context.write(table, object, row);
     }

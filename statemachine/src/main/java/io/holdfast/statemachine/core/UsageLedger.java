@@ -80,6 +80,10 @@ public final class UsageLedger {
      * @return the outcome of the command, or the refusal that replaces it
      */
     CommandOutcome charge(Caller caller, SessionCommand item, CommandOutcome outcome, EntryContext.Savepoint before) {
+        if (!item.getLowDisk().isEmpty() && Feeds.isCreation(context, outcome)) { // no quota counts a feed
+            context.rollback(before);
+            return counted(new CommandOutcome.Refused(lowDiskRefusal(item.getLowDisk())));
+        }
         List<Replacement> changes = changes();
         if (changes.isEmpty()) {
             return outcome;

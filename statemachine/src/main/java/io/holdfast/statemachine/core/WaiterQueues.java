@@ -238,7 +238,6 @@ public final class WaiterQueues {
         if (row != null) {
             context.rows()
                     .update(Tables.WAITERS, key, row.toBuilder().setDeadline(0).build());
-            context.changedIfExists(object);
         }
     }
 

@@ -7,6 +7,8 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.DictBinding;
+import io.holdfast.protocol.v1.EntriesCleared;
+import io.holdfast.protocol.v1.EntryRemoved;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
@@ -94,7 +96,6 @@ final class DictEditor {
         } else {
             context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), entry);
             unbind(previous);
-            context.changed(object);
             removeExpiry(previous);
             releaseLater(previous);
         }
@@ -104,6 +105,7 @@ final class DictEditor {
         if (binding != null) {
             write(bindings().add(dict, key, entry));
         }
+        context.events().put(object, key, value);
     }
 
     private void append(Value key, DictEntryRow entry) {
@@ -132,7 +134,13 @@ final class DictEditor {
 
     /** Removes an entry that {@link #find} has returned. */
     void remove(Value key, DictEntryRow previous) {
-        context.rows().delete(new View.Row<>(entryKey(stored(key)), previous));
+        remove(key, previous, EntryRemoved.Cause.COMMAND);
+    }
+
+    private void remove(Value given, DictEntryRow previous, EntryRemoved.Cause cause) {
+        Value key = stored(given);
+        context.rows().delete(new View.Row<>(entryKey(key), previous));
+        context.events().removed(object, key, cause);
         if (!previous.getKeyFingerprint().isEmpty()) {
             context.rows()
                     .delete(Tables.DICT_ENTRIES, DictKeys.alias(dict.getContents(), previous.getKeyFingerprint()));
@@ -185,6 +193,7 @@ final class DictEditor {
                 .setHolders(dict.getHolders())
                 .setSorted(dict.getSorted())
                 .build());
+        context.events().record(object, event -> event.setCleared(EntriesCleared.getDefaultInstance()));
     }
 
     /**
@@ -245,7 +254,7 @@ final class DictEditor {
             }
             for (Value key : keys) {
                 DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
-                remove(key, entry);
+                remove(key, entry, EntryRemoved.Cause.SESSION);
                 weight += ValueWeight.moved(entry.getValue());
                 if (weight >= Limits.PAGE_BYTES || !context.mayContinue()) {
                     return !bindings().isHolder(session);
@@ -284,7 +293,7 @@ final class DictEditor {
         for (View.Row<DictExpiryRow> due : due(from, to)) {
             Value key = due.row().getKey();
             DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
-            remove(key, entry);
+            remove(key, entry, EntryRemoved.Cause.EXPIRY);
             weight += ValueWeight.moved(entry.getValue());
             if (weight >= Limits.PAGE_BYTES && context.version() >= ClusterVersions.VALUE_WEIGHTS) {
                 break;
@@ -352,7 +361,6 @@ final class DictEditor {
     private void write(DictRow row) {
         dict = row;
         context.rows().upsert(Tables.DICTS, Tables.DICTS.key(object.value()), row);
-        context.changed(object);
     }
 
     private Key entryKey(Value key) {

@@ -43,6 +43,7 @@ public final class EventMachine extends BroadcastMachine<EventRow, EventCommand>
     }
 
     private CommandOutcome set(ApplyContext context, ObjectId object, EventRow event) {
+        recordFlag(context, object, event, true);
         EventRow set =
                 event.toBuilder().setSet(true).setWokenTo(context.revision()).build();
         write(context, object, completeWoken(context, object, set));
@@ -50,8 +51,15 @@ public final class EventMachine extends BroadcastMachine<EventRow, EventCommand>
     }
 
     private CommandOutcome clear(ApplyContext context, ObjectId object, EventRow event) {
+        recordFlag(context, object, event, false);
         write(context, object, event.toBuilder().setSet(false).build());
         return CommandOutcome.acknowledged();
+    }
+
+    private static void recordFlag(ApplyContext context, ObjectId object, EventRow before, boolean flag) {
+        if (before.getSet() != flag) {
+            context.events().record(object, change -> change.setFlag(flag));
+        }
     }
 
     private CommandOutcome await(ApplyContext context, ObjectId object, EventRow event, EventWait command) {

@@ -50,6 +50,9 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
     }
 
     private CommandOutcome countDown(ApplyContext context, ObjectId object, LatchRow latch) {
+        if (latch.getCount() > 0) {
+            recordCount(context, object, latch.getCount() - 1);
+        }
         if (latch.getCount() > 1) {
             write(
                     context,
@@ -71,7 +74,12 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
             return CommandOutcome.decided(false);
         }
         write(context, object, latch.toBuilder().setCount(count).build());
+        recordCount(context, object, count);
         return CommandOutcome.decided(true);
+    }
+
+    private static void recordCount(ApplyContext context, ObjectId object, int count) {
+        context.events().record(object, event -> event.setCount(count));
     }
 
     private static CommandOutcome outOfRange(int count, int least) {
@@ -106,6 +114,11 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
         }
         insert(context, object, LatchRow.newBuilder().setCount(count).build());
         return null;
+    }
+
+    @Override
+    public void recordInitialState(ApplyContext context, ObjectId object) {
+        recordCount(context, object, require(context.rows(), object).getCount());
     }
 
     @Override

@@ -156,6 +156,7 @@ final class ListEditor {
     private void write(ListRow.Builder row) {
         list = row.setVersion(context.revision()).build();
         context.write(Tables.LISTS, object, list);
+        context.events().changed(object);
     }
 
     private void retain(Value value) {

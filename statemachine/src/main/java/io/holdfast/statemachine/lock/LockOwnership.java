@@ -174,6 +174,12 @@ final class LockOwnership {
         if (isOwned(lock)) {
             context.sessions().addHolding(session, object);
         }
+        context.events()
+                .record(
+                        object,
+                        event -> event.getGrantedBuilder()
+                                .setToken(context.revision())
+                                .setSession(session.value()));
         return lock.toBuilder()
                 .setToken(context.revision())
                 .setSession(session.value())
@@ -188,6 +194,14 @@ final class LockOwnership {
     static LockRow release(ApplyContext context, ObjectId object, LockRow lock) {
         if (!isFree(lock) && isOwned(lock)) {
             context.sessions().removeHolding(new SessionId(lock.getSession()), object);
+        }
+        if (!isFree(lock)) {
+            context.events()
+                    .record(
+                            object,
+                            event -> event.getReleasedBuilder()
+                                    .setToken(lock.getToken())
+                                    .setSession(lock.getSession()));
         }
         return lock.toBuilder()
                 .setToken(FREE)

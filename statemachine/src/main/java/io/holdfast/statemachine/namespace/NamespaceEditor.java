@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.namespace;
 
 import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.v1.EntryRemoved;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.Contents;
@@ -27,6 +28,9 @@ final class NamespaceEditor {
     /** Sets an attribute. */
     void set(String name, Value value) {
         context.references().retainAll(value);
+        if (context.events().areWanted()) {
+            context.events().put(object, text(name), value);
+        }
         NamespaceAttributeRow previous = find(name);
         NamespaceAttributeRow row =
                 NamespaceAttributeRow.newBuilder().setValue(value).build();
@@ -34,7 +38,6 @@ final class NamespaceEditor {
             context.rows().insertUnread(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
             resize(1);
         } else {
-            context.changed(object);
             context.rows().upsert(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
             release(context, previous);
         }
@@ -48,6 +51,9 @@ final class NamespaceEditor {
         }
         context.rows().delete(Tables.NAMESPACE_ATTRIBUTES, key(name));
         resize(-1);
+        if (context.events().areWanted()) {
+            context.events().removed(object, text(name), EntryRemoved.Cause.COMMAND);
+        }
         release(context, previous); // the last step, because it may delete the namespace itself
         return true;
     }
@@ -74,6 +80,10 @@ final class NamespaceEditor {
 
     private @Nullable NamespaceAttributeRow find(String name) {
         return context.rows().get(Tables.NAMESPACE_ATTRIBUTES, key(name));
+    }
+
+    private static Value text(String name) {
+        return Value.newBuilder().setText(name).build();
     }
 
     private void resize(int by) {

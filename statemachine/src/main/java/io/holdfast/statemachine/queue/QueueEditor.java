@@ -46,6 +46,7 @@ final class QueueEditor {
     /** Row of the queue, with the changes so far. */
     final QueueRow.Builder row;
 
+    private final QueueRow before;
     private final QueueDeliveries deliveries;
     private final QueueWaiters waits;
     private final List<Released> released;
@@ -67,6 +68,7 @@ final class QueueEditor {
         this.context = context;
         this.object = object;
         this.row = row.toBuilder();
+        this.before = row;
         this.deliveries = new QueueDeliveries(this);
         this.waits = new QueueWaiters(this);
         this.released = released;
@@ -102,6 +104,12 @@ final class QueueEditor {
 
     private void write() {
         context.write(Tables.QUEUES, object, row.build());
+        if (row.getSize() != before.getSize()
+                || row.getLastOrder() != before.getLastOrder()
+                || row.getUnfinished() != before.getUnfinished()
+                || row.getState() != before.getState()) { // a change of the waiters alone is no event
+            context.events().changed(object);
+        }
     }
 
     // Items.

@@ -271,7 +271,6 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
                             Tables.QUEUES,
                             QueueEditor.key(object),
                             row.toBuilder().setInTransit(inTransit).build());
-            context.changed(object);
             return;
         }
         QueueEditor queue = QueueEditor.require(context, object);

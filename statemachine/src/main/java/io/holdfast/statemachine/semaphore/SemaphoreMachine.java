@@ -102,6 +102,7 @@ public final class SemaphoreMachine extends TypedMachine<SemaphoreRow, Semaphore
                     "The semaphore has " + semaphore.getAvailable() + " available permits. With " + permits
                             + " more it would exceed its limit of " + max + ". No permit was released.");
         }
+        context.events().changed(object);
         SemaphoreRow after = reduceHolding(context, object, semaphore, context.session(), permits);
         SemaphoreRow released =
                 after.toBuilder().setAvailable(after.getAvailable() + permits).build();
@@ -183,6 +184,7 @@ public final class SemaphoreMachine extends TypedMachine<SemaphoreRow, Semaphore
     private static SemaphoreRow take(
             ApplyContext context, ObjectId object, SemaphoreRow semaphore, SessionId session, long permits) {
         SemaphoreRow.Builder after = semaphore.toBuilder().setAvailable(semaphore.getAvailable() - permits);
+        context.events().changed(object);
         if (isOwned(semaphore)) {
             SemaphoreHolderRow held = context.rows().get(Tables.SEMAPHORE_HOLDERS, holderKey(object, session));
             if (held == null) {
@@ -252,6 +254,7 @@ public final class SemaphoreMachine extends TypedMachine<SemaphoreRow, Semaphore
     private void returnPermits(ApplyContext context, ObjectId object, SemaphoreRow.Builder semaphore, long permits) {
         long max = semaphore.getBounded() ? semaphore.getInitial() : Integer.MAX_VALUE;
         semaphore.setAvailable(Math.min(max, semaphore.getAvailable() + permits));
+        context.events().changed(object);
         write(context, object, serve(context, object, semaphore.build()));
     }
 

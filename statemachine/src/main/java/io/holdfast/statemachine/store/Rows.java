@@ -43,6 +43,9 @@ public final class Rows implements View {
     /** Tables whose changes {@link #replacements} reports, by their numbers. */
     private final @Nullable Table<?>[] watched = new Table<?>[256];
 
+    /** Tables whose rows bypass the cache, by their numbers. */
+    private final boolean[] uncached = new boolean[256];
+
     private record Undo(
             Key key,
             Changes.@Nullable Change before,
@@ -180,7 +183,7 @@ public final class Rows implements View {
             return null;
         }
         R row = table.parse(bytes);
-        if (isKept) {
+        if (isKept && !uncached[key.table()]) {
             cache.put(key, row, RowWeight.of(row, bytes.length));
         }
         return row;
@@ -298,6 +301,11 @@ public final class Rows implements View {
         watched[table.key().table()] = table;
     }
 
+    /** Keeps the rows of a table out of the cache, where they would only evict others. */
+    public void neverCache(Table<?> table) {
+        uncached[table.key().table()] = true;
+    }
+
     /** Returns a new list with the changes of watched tables since the last {@link #keep}, in their order. */
     public List<Replacement> replacements() {
         List<Replacement> found = new ArrayList<>();
@@ -344,7 +352,9 @@ public final class Rows implements View {
             return new Store.Change(key.bytes(), null, change.isNew());
         }
         byte[] bytes = row.toByteArray();
-        cache.put(key, row, RowWeight.of(row, bytes.length));
+        if (!uncached[key.table()]) {
+            cache.put(key, row, RowWeight.of(row, bytes.length));
+        }
         return new Store.Change(key.bytes(), bytes, change.isNew());
     }
 

@@ -19,10 +19,13 @@ import io.holdfast.statemachine.rows.DictExpiryRow;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.rows.EventRow;
+import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.statemachine.rows.GarbageMarkRow;
 import io.holdfast.statemachine.rows.GarbagePendingRow;
 import io.holdfast.statemachine.rows.GarbageRow;
 import io.holdfast.statemachine.rows.HandleRow;
+import io.holdfast.statemachine.rows.HistoryHeadRow;
+import io.holdfast.statemachine.rows.HistoryRow;
 import io.holdfast.statemachine.rows.HoldingRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.ListRow;
@@ -182,6 +185,14 @@ public final class Tables {
     /** Outcomes that the sessions of a user have not acknowledged: {@code user -> UsageRow}. */
     public static final Table<UsageRow> OUTCOME_USAGE =
             table(65, "OUTCOME_USAGE", UsageRow.parser(), ClusterVersions.QUOTAS);
+
+    /** Names and prefixes whose events are kept: {@code 0 for a name or 1 for a prefix | text -> FeedRow}. */
+    public static final Table<FeedRow> FEEDS = table(70, "FEEDS", FeedRow.parser(), ClusterVersions.WATCHES);
+    /** Batches of events: {@code revision of the row before it -> HistoryRow}. */
+    public static final Table<HistoryRow> HISTORY = table(71, "HISTORY", HistoryRow.parser(), ClusterVersions.WATCHES);
+    /** Bounds and size of HISTORY: {@code [] -> HistoryHeadRow}. */
+    public static final Table<HistoryHeadRow> HISTORY_HEAD =
+            table(72, "HISTORY_HEAD", HistoryHeadRow.parser(), ClusterVersions.WATCHES);
 
     private Tables() {}
 

@@ -36,8 +36,10 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
     @Override
     protected CommandOutcome apply(ApplyContext context, ObjectId object, ValueRow cell, ValueCommand command) {
         Change change = change(cell, command);
-        if (change.update() != null) {
-            write(context, object, cell.toBuilder().setValue(change.update()).build());
+        Value update = change.update();
+        if (update != null) {
+            write(context, object, cell.toBuilder().setValue(update).build());
+            context.events().record(object, event -> event.setValue(update));
         }
         return change.outcome();
     }
@@ -92,6 +94,12 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
         ValueRow.Builder row = ValueRow.newBuilder().setTypecode(name).setValue(initial.value());
         insert(context, object, row.build());
         return null;
+    }
+
+    @Override
+    public void recordInitialState(ApplyContext context, ObjectId object) {
+        Value initial = require(context.rows(), object).getValue();
+        context.events().record(object, event -> event.setValue(initial));
     }
 
     @Override

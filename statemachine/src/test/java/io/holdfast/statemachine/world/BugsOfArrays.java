@@ -37,7 +37,6 @@ final class BugsOfArrays {
                         CommandOutcome refusal = array.codec().refusal(command.getCells());
                         if (refusal != null) {
                             array.chunks().write(context.rows(), selected, place -> 0);
-                            if (selected.count() > 0) context.changed(array.object());
                         """),
                 SeededBug.of(
                         "the chunks of a deleted array are not swept",

@@ -100,11 +100,11 @@ final class BugsOfCore {
                         "if (deadline < earliest) {",
                         "if (false) {"),
                 SeededBug.of(
-                        "a deleted object is named as written",
-                        Invariant.CHANGES,
-                        "core/ReferenceCounts.java",
-                        "ObjectChange.Type.DELETED",
-                        "ObjectChange.Type.WRITTEN"),
+                        "a deleted object is reported as changed",
+                        Invariant.EVENTS,
+                        "core/ObjectRegistry.java",
+                        "event.setDeleted(ObjectDeleted.getDefaultInstance())",
+                        "event.getChangedBuilder()"),
                 SeededBug.of(
                         "log time decreases",
                         Invariant.TIMERS,

@@ -43,11 +43,11 @@ final class BugsOfDicts {
                         "releaseLater(previous); }",
                         "}"),
                 SeededBug.of(
-                        "an entry that only overwrites a value does not name the dict",
-                        Invariant.CHANGES,
+                        "an entry that only overwrites a value has no event",
+                        Invariant.EVENTS,
                         "dict/DictEditor.java",
-                        "context.changed(object); removeExpiry(previous);",
-                        "removeExpiry(previous);"),
+                        "context.events().put(object, key, value);",
+                        "if (previous == null) context.events().put(object, key, value);"),
                 SeededBug.of(
                         "popitem ignores the order",
                         Invariant.SEMANTICS,

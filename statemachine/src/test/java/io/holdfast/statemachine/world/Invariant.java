@@ -44,8 +44,10 @@ public enum Invariant {
     CONSISTENT_ROWS,
     /** The usage of each name and prefix equals a recount of the rows. */
     USAGE,
-    /** An entry names each object whose rows differ after it, and none without a written row. */
-    CHANGES,
+    /** The events of an object with a feed are its changes: with an earlier state, they give the current one. */
+    EVENTS,
+    /** A watch gets each event after its position once, in order and in whole batches, or it ends with a reason. */
+    WATCHES,
     /** Replicas of the log have the same state, byte for byte, and report the same outcomes. */
     SAME_STATE,
     /** No machine throws an unexpected exception, and no entry fails. */

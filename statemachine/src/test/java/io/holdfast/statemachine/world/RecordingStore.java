@@ -24,13 +24,12 @@ final class RecordingStore implements Store {
     private static final int ENDS = prefix(Tables.SESSION_ENDS);
     private static final int SERVED = prefix(Tables.SERVED);
     private static final int TIMERS = prefix(Tables.TIMERS);
-    static final List<Integer> OBJECT_TABLES = Stream.concat(
+    private static final List<Integer> OBJECT_TABLES = Stream.concat(
                     Stream.of(Tables.OBJECTS, Tables.WAITERS), KindGenerators.objectTables())
             .map(RecordingStore::prefix)
             .toList();
 
     final MemoryStore rows;
-    final ChangesCheck changesCheck = new ChangesCheck();
     final TreeSet<Long> touchedSessions = new TreeSet<>();
     final TreeSet<Long> touchedObjects = new TreeSet<>();
     final List<Reply> touchedReplies = new ArrayList<>();
@@ -68,7 +67,6 @@ final class RecordingStore implements Store {
         changedRows = changes.size();
         writtenBytes = 0;
         for (Change change : changes) {
-            changesCheck.note(change, rows);
             byte[] value = change.value();
             writtenBytes += value == null ? 0 : value.length;
             int table = change.key()[0];

@@ -58,7 +58,7 @@ final class Replica {
                             && applied.opened().equals(first.opened())
                             && applied.ended().equals(first.ended())
                             && applied.violations().equals(first.violations())
-                            && applied.changes().equals(first.changes())
+                            && applied.batches().equals(first.batches())
                             && applied.marks() == first.marks()
                             && applied.backlog() == first.backlog()
                             && applied.parked().equals(first.parked())

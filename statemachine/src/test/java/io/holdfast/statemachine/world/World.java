@@ -169,7 +169,6 @@ public final class World {
                 world.now());
         checkBound(entry, STEP_ROWS + rowsOfDeliveries(entry, applied));
         rowsCheck.touched(store);
-        store.changesCheck.check(applied, after);
         unless(
                 world.waits.alarms.isEmpty()
                         || kernel.earliestTimer() <= world.waits.alarms.first().deadline(),

@@ -47,7 +47,7 @@ final class Refusals {
             case PERMISSION_DENIED -> new PermissionDeniedException(detail, refusal.getWaited());
             case CURSOR_LOST -> new CursorLostException();
             case SESSION_ENDED -> new SessionLostException(detail);
-            case INTERNAL, REFUSAL_CODE_UNSPECIFIED, UNRECOGNIZED ->
+            case INTERNAL, COMPACTED, REFUSAL_CODE_UNSPECIFIED, UNRECOGNIZED ->
                 new ServerFaultException(detail + " (refusal " + refusal.getCodeValue() + ")");
         };
     }

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.core;
+
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Feed;
+import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.Subscribed;
+import io.holdfast.statemachine.history.FeedRules;
+import io.holdfast.statemachine.history.HistoryReader;
+import io.holdfast.statemachine.rows.FeedRow;
+import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.View;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, renews and ends feeds: the names and prefixes whose events the history keeps. */
+public final class Feeds {
+    private final EntryContext context;
+    private final FeedIndex index = new FeedIndex();
+
+    /** Feed that the current item has written. The index follows after the item, because no rollback restores it. */
+    private @Nullable Written written;
+
+    private record Written(Feed feed, @Nullable FeedRow before) {}
+
+    Feeds(EntryContext context) {
+        this.context = context;
+    }
+
+    /** Continues from the state in the store. */
+    void load() {
+        for (View.Row<FeedRow> row : context.rows().scan(Tables.FEEDS, Tables.FEEDS.key(), Integer.MAX_VALUE)) {
+            index.add(FeedRules.feed(row.key()), row.row());
+        }
+    }
+
+    boolean isEmpty() {
+        return index.size() == 0;
+    }
+
+    /** Returns the revision of the creation of each feed. Later changes do not affect the map. */
+    Map<Key, Long> since() {
+        return index.since();
+    }
+
+    /** Returns whether the events of the object with that name are kept; false for the empty name. */
+    boolean covers(String name) {
+        return !isEmpty() && !name.isEmpty() && index.covers(name);
+    }
+
+    /** Creates the feed, or renews it. */
+    public CommandOutcome subscribe(Feed given) {
+        if (context.version() < ClusterVersions.WATCHES) {
+            return CommandOutcome.unsupported();
+        }
+        Refusal invalid = FeedRules.refusal(given);
+        if (invalid != null) {
+            return new CommandOutcome.Refused(invalid);
+        }
+        Key key = FeedRules.key(given);
+        FeedRow before = context.rows().get(Tables.FEEDS, key);
+        long user = context.rows()
+                .require(Tables.SESSIONS, Sessions.key(context.session()))
+                .getUser();
+        CommandOutcome tooMany = before == null ? limitRefusal(user) : null;
+        if (tooMany != null) {
+            return tooMany;
+        }
+        FeedRow.Builder row = before == null
+                ? FeedRow.newBuilder().setSince(context.revision()).setUser(user)
+                : before.toBuilder();
+        context.rows()
+                .upsert(
+                        Tables.FEEDS,
+                        key,
+                        row.setDeadline(context.now() + Limits.FEED_TTL_NANOS).build());
+        written = new Written(FeedRules.feed(key), before);
+        return subscribed(row.getSince());
+    }
+
+    private CommandOutcome subscribed(long since) {
+        long floor = HistoryReader.head(context.rows()).getFloor();
+        return new CommandOutcome.Done(Reply.newBuilder()
+                .setSubscribed(Subscribed.newBuilder()
+                        .setSince(since)
+                        .setOldest(Math.max(since, floor))
+                        .setTtlNanos(Limits.FEED_TTL_NANOS)));
+    }
+
+    private @Nullable CommandOutcome limitRefusal(long user) {
+        String advice = " feeds, which is the limit. Watch a prefix instead of many names. A feed ends ten minutes"
+                + " after its last watch.";
+        if (index.size() >= Limits.FEEDS) {
+            return CommandOutcome.exhausted("feeds", "The cluster has " + index.size() + advice);
+        }
+        return user != 0 && index.createdBy(user) >= Limits.FEEDS_PER_USER
+                ? CommandOutcome.exhausted("feeds-per-user", "The user has created " + index.createdBy(user) + advice)
+                : null;
+    }
+
+    /** Returns whether the outcome is that of the current command, which has created a feed. */
+    static boolean isCreation(EntryContext context, CommandOutcome outcome) {
+        return outcome instanceof CommandOutcome.Done done
+                && done.reply().getSubscribed().getSince() == context.revision();
+    }
+
+    /** Updates the index after an item, unless its change was undone. */
+    void settle() {
+        Written change = written;
+        if (change == null) {
+            return;
+        }
+        written = null;
+        FeedRow after = context.rows().get(Tables.FEEDS, FeedRules.key(change.feed()));
+        FeedRow before = change.before();
+        if (after != null && before != null) {
+            index.renew(change.feed(), before, after);
+        } else if (after != null) {
+            index.add(change.feed(), after);
+        }
+    }
+
+    /** Ends overdue feeds, at least one and as long as there is work left. */
+    void endOverdue() {
+        for (var first = index.first(); first != null; first = index.first()) {
+            if (first.getKey().getDeadline() > context.now()) {
+                return;
+            }
+            context.rows().deleteUnread(Tables.FEEDS, FeedRules.key(first.getValue()));
+            index.remove(first.getValue(), first.getKey());
+            if (!context.mayContinue()) {
+                return;
+            }
+        }
+    }
+}
