@@ -24,7 +24,9 @@ import io.holdfast.client.internal.list.ListKind;
 import io.holdfast.client.internal.list.RemoteList;
 import io.holdfast.client.internal.lock.ConditionKind;
 import io.holdfast.client.internal.lock.LockKind;
+import io.holdfast.client.internal.lock.LockTableKind;
 import io.holdfast.client.internal.lock.RemoteLock;
+import io.holdfast.client.internal.lock.RemoteLockTable;
 import io.holdfast.client.internal.lock.RemoteRLock;
 import io.holdfast.client.internal.namespace.NamespaceKind;
 import io.holdfast.client.internal.namespace.RemoteNamespace;
@@ -42,6 +44,7 @@ import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.RLockOptions;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedLock;
+import io.holdfast.client.lock.SharedLockTable;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
 import io.holdfast.client.namespace.SharedNamespace;
@@ -78,6 +81,7 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     static KindDescriptor<?> kindOf(Inspection inspection) {
         return switch (inspection.getStateCase()) {
             case LOCK -> LockKind.KIND;
+            case LOCK_TABLE -> LockTableKind.KIND;
             case CONDITION -> ConditionKind.KIND;
             case SEMAPHORE -> SemaphoreKind.KIND;
             case BARRIER -> BarrierKind.KIND;
@@ -122,7 +126,7 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
 
     // ---- objects with a name ------------------------------------------------------------------------
 
-    /** Opens a lock with default options. */
+    /** Opens a lock with default options. The name stays until it is deleted; for computed names, use {@link #locks}. */
     public SharedLock lock(String name) {
         return lock(name, LockOptions.DEFAULT);
     }
@@ -140,6 +144,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Opens a reentrant lock. */
     public SharedRLock rlock(String name, RLockOptions options) {
         return RemoteRLock.open(named(name), options);
+    }
+
+    /** Opens a table with a reentrant lock for each key, with default options. Open it once, and keep it. */
+    public SharedLockTable locks(String name) {
+        return locks(name, RLockOptions.DEFAULT);
+    }
+
+    /** Opens a table with a reentrant lock for each key. */
+    public SharedLockTable locks(String name, RLockOptions options) {
+        return RemoteLockTable.open(named(name), options);
     }
 
     /** Opens a condition of a lock. The same as {@link SharedMutex#condition}. */
@@ -352,6 +366,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Creates a reentrant lock. */
     public SharedRLock newRLock(RLockOptions options) {
         return RemoteRLock.open(anonymous(), options);
+    }
+
+    /** Creates a table of locks with default options. */
+    public SharedLockTable newLocks() {
+        return newLocks(RLockOptions.DEFAULT);
+    }
+
+    /** Creates a table of locks. */
+    public SharedLockTable newLocks(RLockOptions options) {
+        return RemoteLockTable.open(anonymous(), options);
     }
 
     /** Creates a condition of a lock. The same as {@link SharedMutex#newCondition}. */

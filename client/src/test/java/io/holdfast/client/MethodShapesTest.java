@@ -48,7 +48,7 @@ class MethodShapesTest {
             names = {"KIND_UNSPECIFIED", "UNRECOGNIZED"})
     void kindOfTheProtocol_hasAConstant_andMethodsThatOpenAndCreateIt(Kind kind) {
         String name = kind.name().substring("KIND_".length());
-        String method = name.replace("_", "");
+        String method = kind == Kind.KIND_LOCK_TABLE ? "LOCKS" : name.replace("_", "");
 
         assertThat(ObjectKind.values())
                 .extracting(Enum::name)

@@ -34,6 +34,12 @@ public final class Limits {
     public static final int HANDLES_PER_SESSION = 100_000;
     /** Maximum number of objects in which one session holds locks, permits, deliveries or actions. */
     public static final int HOLDINGS_PER_SESSION = 100_000;
+    /** Maximum length of a key of a lock table, in bytes of UTF-8. */
+    public static final int LOCK_KEY_BYTES = 512;
+    /** Maximum number of keys of one lock table that are held, awaited or closed. */
+    public static final int KEYS_PER_TABLE = 1_000_000;
+    /** Maximum number of keys of a lock table that an inspection lists. */
+    public static final int INSPECTED_KEYS = 100;
     /** Maximum number of waiters of a condition that one command notifies, unless it notifies all. */
     public static final int NOTIFIED_AT_ONCE = 1_000;
     /** Maximum number of ranges of waiters that leave a barrier; above it, the barrier takes no new waiters. */

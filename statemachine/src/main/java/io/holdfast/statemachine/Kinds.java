@@ -28,6 +28,7 @@ import io.holdfast.statemachine.latch.LatchMachine;
 import io.holdfast.statemachine.list.ListMachine;
 import io.holdfast.statemachine.lock.ConditionMachine;
 import io.holdfast.statemachine.lock.LockMachine;
+import io.holdfast.statemachine.lock.LockTableMachine;
 import io.holdfast.statemachine.namespace.NamespaceMachine;
 import io.holdfast.statemachine.queue.QueueMachine;
 import io.holdfast.statemachine.semaphore.SemaphoreMachine;
@@ -47,6 +48,7 @@ public final class Kinds implements KindRegistry {
     public static final Kinds ALL = new Kinds();
 
     private final LockMachine lock = new LockMachine();
+    private final LockTableMachine lockTable = new LockTableMachine(lock);
     private final ConditionMachine condition = new ConditionMachine();
     private final SemaphoreMachine semaphore = new SemaphoreMachine();
     private final BarrierMachine barrier = new BarrierMachine();
@@ -63,6 +65,7 @@ public final class Kinds implements KindRegistry {
     public KindMachine of(Kind kind) {
         return switch (kind) {
             case KIND_LOCK, KIND_RLOCK -> lock;
+            case KIND_LOCK_TABLE -> lockTable;
             case KIND_CONDITION -> condition;
             case KIND_SEMAPHORE -> semaphore;
             case KIND_BARRIER -> barrier;
@@ -91,6 +94,7 @@ public final class Kinds implements KindRegistry {
         return switch (parameters.getKindCase()) {
             case LOCK -> Kind.KIND_LOCK;
             case RLOCK -> Kind.KIND_RLOCK;
+            case LOCK_TABLE -> Kind.KIND_LOCK_TABLE;
             case CONDITION -> Kind.KIND_CONDITION;
             case SEMAPHORE -> Kind.KIND_SEMAPHORE;
             case BARRIER -> Kind.KIND_BARRIER;
@@ -134,7 +138,8 @@ public final class Kinds implements KindRegistry {
             case LOCK -> {
                 var it = command.getLock();
                 Right right = it.hasForceRelease() ? Right.RIGHT_MANAGE : Right.RIGHT_WRITE;
-                yield command(it.getOperationCase(), it.getObject(), right, SMALL, context -> lock.apply(context, it))
+                var machine = it.getKey().isEmpty() ? lock : lockTable;
+                yield command(it.getOperationCase(), it.getObject(), right, SMALL, context -> machine.apply(context, it))
                         .givingBackIf(it.hasRelease());
             }
             case CONDITION -> {

@@ -6,6 +6,7 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.InspectQuery;
 import io.holdfast.protocol.v1.Inspection;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.NamedObject;
 import io.holdfast.protocol.v1.NamesAnswer;
 import io.holdfast.protocol.v1.NamesQuery;
@@ -20,6 +21,7 @@ import io.holdfast.statemachine.access.QueryCheck;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.lock.LockTableMachine;
 import io.holdfast.statemachine.rows.NameRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
@@ -95,7 +97,13 @@ final class QueryHandler {
                 .setCreated(object.value());
         ReadContext visible =
                 new ReadContext(check.viewForInspection(object.value()), context.now(), context.revision());
-        kinds.of(row.getKind()).inspect(visible, object, inspection);
+        if (query.getKey().isEmpty()) {
+            kinds.of(row.getKind()).inspect(visible, object, inspection);
+        } else if (row.getKind() == Kind.KIND_LOCK_TABLE) {
+            inspection.setLockTable(LockTableMachine.inspectKey(visible, object, query.getKey()));
+        } else {
+            return Answer.newBuilder().setRefused(ObjectRegistry.missing(context, object, Kind.KIND_LOCK_TABLE));
+        }
         return Answer.newBuilder().setInspection(inspection);
     }
 

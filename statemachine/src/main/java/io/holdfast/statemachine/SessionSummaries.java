@@ -9,9 +9,11 @@ import io.holdfast.protocol.v1.SessionWait;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
@@ -81,6 +83,11 @@ record SessionSummaries(ReadContext context, Policy policy) {
     }
 
     private NamedObject object(long id) {
+        LockRow key = KeyLocks.find(context.view(), id);
+        if (key != null) {
+            NamedObject table = object(key.getTable());
+            return table.toBuilder().setName(KeyLocks.name(table.getName(), key)).build();
+        }
         NamedObject.Builder object = NamedObject.newBuilder().setObject(id);
         ObjectRow row = ObjectRegistry.find(context.view(), new ObjectId(id));
         return row == null

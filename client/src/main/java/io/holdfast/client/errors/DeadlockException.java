@@ -26,7 +26,7 @@ public final class DeadlockException extends HoldfastException {
      *
      * @param waiter the owner that waits
      * @param lock the id of the lock that it waits for
-     * @param name the name of the lock; empty if it has none
+     * @param name the name of the lock; empty if it has none, and {@code table[key]} for a key
      * @param waited how long the owner has waited; zero for the caller, whose request was refused
      * @param holder the owner that holds the lock, which is the waiter of the next link
      * @param held how long it has held the lock

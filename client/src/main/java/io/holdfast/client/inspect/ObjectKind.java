@@ -17,5 +17,6 @@ public enum ObjectKind {
     NAMESPACE,
     ARRAY,
     /** A kind that this client does not support, because the cluster is newer. */
-    UNKNOWN
+    UNKNOWN,
+    LOCK_TABLE
 }

@@ -2,6 +2,8 @@
 package io.holdfast.client.lock;
 
 import io.holdfast.client.object.Guard;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,8 @@ public interface LockHandle extends AutoCloseable {
      * Returns whether this client knows that the handle still holds the lock. Does not block.
      *
      * <p>The result is true if the handle was not released, its session is {@link
-     * io.holdfast.client.ConnectionState#CONNECTED} and its owner does not wait for a condition. The result
+     * io.holdfast.client.ConnectionState#CONNECTED} and its owner does not wait for a condition. If the hold
+     * has a {@linkplain SharedMutex#withLease lease}, the result is false before the cluster ends that lease. The result
      * false does not prove that the lock is lost: while the client is suspended, it cannot know. The result true does
      * not prove that the lock is held: an operator may have called {@link SharedMutex#forceRelease}, and any client may
      * release a lock without an owner. Code that depends on the lock guards its commands ({@link
@@ -48,11 +51,38 @@ public interface LockHandle extends AutoCloseable {
     boolean isHeld();
 
     /**
+     * Returns the time for which the lease lasts at least; zero if it may have ended, and empty if there is no lease.
+     * Does not block.
+     */
+    default Optional<Duration> leaseLeft() {
+        return Optional.empty();
+    }
+
+    /**
+     * Lets the grant end after this time from now, with all its holds. The new end replaces the old one, even if it is
+     * earlier. A grant without a lease gets one. If the call succeeds, the lock was held without a gap, even if {@link
+     * #isHeld} was false meanwhile.
+     *
+     * @param lease positive
+     * @throws IllegalMonitorStateException if this handle was already released, or its owner waits for a condition
+     * @throws io.holdfast.client.errors.LeaseLostException if the lock was lost before
+     * @throws UnsupportedOperationException if the cluster version is below 7
+     */
+    default void extendLease(Duration lease) {
+        throw new UnsupportedOperationException("extendLease");
+    }
+
+    /** Changes the lease like {@link #extendLease}, without blocking. */
+    default CompletableFuture<@Nullable Void> extendLeaseAsync(Duration lease) {
+        throw new UnsupportedOperationException("extendLeaseAsync");
+    }
+
+    /**
      * Releases this hold. The release of the last hold frees the lock, which is then granted to the first waiter.
      *
      * @throws IllegalMonitorStateException if this handle was already released, or its owner waits for a condition
-     * @throws io.holdfast.client.errors.LeaseLostException if the lock was lost before, because the session was lost or
-     *     the release was forced
+     * @throws io.holdfast.client.errors.LeaseLostException if the lock was lost before, because the session was lost,
+     *     the lease has ended or the release was forced
      */
     void release();
 

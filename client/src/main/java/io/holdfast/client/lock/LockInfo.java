@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * State of a {@link SharedLock} or a {@link SharedRLock}.
  *
- * @param object the identity of the lock; its kind distinguishes the two
+ * @param object the identity of the lock, whose kind distinguishes the two; for a {@link SharedKeyLock}, of its table
  * @param owned whether the session that acquires the lock owns it
  * @param lockDelay how long the lock stays closed after the session of its holder has expired
  * @param onDeadlock how the lock handles deadlocks

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.lock;
 
+import java.time.Duration;
+
 /**
  * A lock that is shared by all clients of a cluster. It is fair and <b>not reentrant</b>. It survives the loss of a
  * minority of the nodes, and the cluster frees it when the session of its holder ends.
  *
  * <pre>{@code
- * SharedLock lock = client.lock("jobs/7");
+ * SharedLock lock = client.lock("report/lock");
  * try (LockHandle held = lock.acquire()) {
- *     results.guardedBy(held).put("jobs/7", run());
+ *     results.guardedBy(held).put("report", run());
  * }
  * }</pre>
  *
@@ -23,6 +25,8 @@ package io.holdfast.client.lock;
  * }
  * }</pre>
  *
+ * <p>A name stays until it is deleted. For computed names, such as one for each order, use a {@link SharedLockTable}.
+ *
  * <p>The owner of the lock is the client. Any thread of the client may release it, through any instance for the same
  * lock. A thread that acquires the lock twice waits for itself.
  *
@@ -35,6 +39,11 @@ package io.holdfast.client.lock;
  * thread, of any client, after it acquires the lock next.
  */
 public interface SharedLock extends SharedMutex {
+    @Override
+    default SharedLock withLease(Duration lease) {
+        throw new UnsupportedOperationException("withLease");
+    }
+
     /** Returns the parameters of the lock. */
     LockOptions options();
 

@@ -101,11 +101,39 @@ public interface SharedMutex extends Lock, SharedObject {
      * thread has acquired, if there is one. For a {@link SharedRLock}, it releases the newest hold of the owner.
      *
      * @throws IllegalMonitorStateException if the owner does not hold the lock; the message names the holder
-     * @throws io.holdfast.client.errors.LeaseLostException if the owner has lost the lock, because its session was lost
-     *     or the release was forced
+     * @throws io.holdfast.client.errors.LeaseLostException if the owner has lost the lock, because its session was lost,
+     *     its lease has ended or the release was forced
      */
     @Override
     void unlock();
+
+    /**
+     * Returns a view of this lock whose acquires have a lease: the cluster ends the grant after this time, even if the
+     * session lives. The time counts from the grant, and not while the owner waits for a condition. Does not block.
+     *
+     * <pre>{@code
+     * try (LockHandle held = lock.withLease(Duration.ofSeconds(30)).acquire()) {
+     *     results.guardedBy(held).put("report", build()); // refused after 30 s
+     * }
+     * }</pre>
+     *
+     * <p>All holds of a reentrant lock end together. The first acquire decides whether they have a lease; a further one
+     * can only lengthen it. An acquire throws {@link UnsupportedOperationException} if the cluster version is below 7.
+     *
+     * @param lease positive
+     */
+    default SharedMutex withLease(Duration lease) {
+        throw new UnsupportedOperationException("withLease");
+    }
+
+    /**
+     * Changes the lease of the caller's grant like {@link LockHandle#extendLease}. This is for callers without a handle.
+     *
+     * @throws IllegalMonitorStateException if this client has no record of such a grant
+     */
+    default void extendLease(Duration lease) {
+        throw new UnsupportedOperationException("extendLease");
+    }
 
     /**
      * Creates a condition of this lock without a name. See {@link io.holdfast.client.HoldfastClient#drop} for its

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.lock;
 
+import java.time.Duration;
+
 /**
  * A <b>reentrant</b> lock that is shared by all clients of a cluster, with the contract of a fair {@link
  * java.util.concurrent.locks.ReentrantLock}. It survives the loss of a minority of the nodes, and the cluster frees it
@@ -40,12 +42,17 @@ public interface SharedRLock extends SharedMutex {
      */
     SharedRLock ownedBy(long ownerTag);
 
+    @Override
+    default SharedRLock withLease(Duration lease) {
+        throw new UnsupportedOperationException("withLease");
+    }
+
     /** Returns the parameters of the lock. */
     RLockOptions options();
 
     /**
      * Returns whether the calling thread, or the owner of this view, holds the lock, as far as this client knows. Does
-     * not block. The result is false after the session was lost, and true while the client is suspended. Code that
+     * not block. The result is false after the session was lost or a lease has ended, and true while the client is suspended. Code that
      * depends on the lock guards its commands.
      */
     boolean isHeldByCurrentThread();

@@ -8,7 +8,7 @@ package io.holdfast.client.object;
  * Both numbers are valid only in the cluster of the lock ({@link SharedObject#clusterId()}); this class does not check
  * that. The client sends it as the protocol message of the same name.
  *
- * @param lock the id of the lock, {@link SharedObject#id()}
+ * @param lock the id of the lock, {@link SharedObject#id()}; the lock of a key has an id that only its guards contain
  * @param token the fencing token of one grant of the lock
  */
 @SuppressWarnings("deprecation") // programs that use the former type still compile

@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,9 @@ public record CommandCheck(ObjectRights rights) {
     private boolean givesBack(Command command, long object) {
         long session = rights.caller().session();
         if (!command.hasSemaphore()) {
-            return rights.view().get(Tables.HOLDINGS, Tables.HOLDINGS.key(session, object)) != null;
+            String key = command.getLock().getKey();
+            long id = key.isEmpty() ? object : KeyLocks.idOf(rights.view(), object, key);
+            return rights.view().get(Tables.HOLDINGS, Tables.HOLDINGS.key(session, id)) != null;
         }
         SemaphoreHolderRow held =
                 rights.view().get(Tables.SEMAPHORE_HOLDERS, Tables.SEMAPHORE_HOLDERS.key(object, session));

@@ -5,8 +5,10 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.rows.Basis;
 import io.holdfast.statemachine.rows.HandleRow;
+import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.Share;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
@@ -134,7 +136,8 @@ public record ObjectRights(Policy policy, View view, Caller caller) {
     public @Nullable Refusal refusal(Right right, long object) {
         ObjectRow row = row(object);
         if (row == null) {
-            return null;
+            LockRow key = KeyLocks.find(view, object);
+            return key == null ? null : refusal(right, key.getTable());
         }
         if (!allows(right, object)) {
             return policy.denial(caller.user(), right, "the object " + object);

@@ -26,6 +26,8 @@ public enum Contents {
     QUEUE_CONSUMERS(8, Kind.KIND_QUEUE),
     /** Rounds of a barrier. */
     BARRIER_ROUNDS(9, Kind.KIND_BARRIER),
+    /** Keys of a lock table, under the id of the table. */
+    LOCK_KEYS(14, Kind.KIND_LOCK_TABLE),
     /** Keys of the entries of a dict that end with a session. */
     DICT_BINDINGS(75, Kind.KIND_DICT),
     /** Sessions that have such entries, under the id of the dict. */

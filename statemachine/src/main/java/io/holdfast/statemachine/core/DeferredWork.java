@@ -160,7 +160,7 @@ final class DeferredWork {
         }
         context.rows().delete(Tables.SERVED, key);
         context.nextRevision();
-        ObjectRow live = ObjectRegistry.find(context.rows(), object);
+        ObjectRow live = ObjectRegistry.findHome(context.rows(), object);
         if (live != null) {
             context.machine(live.getKind()).serveWaiters(context, object);
         } else {

@@ -7,7 +7,6 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Guard;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.LockCommand;
 import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.Outcome;
@@ -24,7 +23,9 @@ import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.log.UserRequest;
 import io.holdfast.statemachine.rows.MetaRow;
+import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.SessionRow;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
@@ -361,8 +362,12 @@ public final class EntryApplier {
         ObjectId object = timer.object();
         if (timer.ticket() == 0) {
             context.timers().disarm(timer.deadline(), object, 0);
-            Kind kind = ObjectRegistry.require(context.rows(), object).getKind();
-            context.machine(kind).onTimer(context, object);
+            ObjectRow home = ObjectRegistry.findHome(rows, object);
+            if (home != null) {
+                context.machine(home.getKind()).onTimer(context, object);
+            } else if (KeyLocks.find(rows, object.value()) == null) { // a sweep removes the keys of a deleted table
+                throw new IllegalStateException("the deleted " + object + " has a timer");
+            }
         } else {
             Waiter waiter = context.waiters().waiter(object, timer.ticket());
             context.waiters().end(waiter, Waiter.End.TIMED_OUT);

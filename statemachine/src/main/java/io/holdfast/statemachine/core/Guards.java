@@ -5,6 +5,7 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.rows.LockRow;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ public final class Guards {
 
     private boolean isCurrent(Guard guard) {
         LockRow lock = context.rows().get(Tables.LOCKS, Tables.LOCKS.key(guard.getLock()));
+        if (lock != null && KeyLocks.isDeleted(context.rows(), lock)) {
+            return false;
+        }
         return lock != null && lock.getToken() != 0 && lock.getToken() == guard.getToken(); // 0: the lock is free
     }
 }

@@ -18,9 +18,11 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.NameRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +51,16 @@ public final class ObjectRegistry {
     /** Returns the row of an existing object. */
     public static ObjectRow require(View view, ObjectId object) {
         return view.require(Tables.OBJECTS, key(object));
+    }
+
+    /**
+     * Returns the row of the object whose machine handles the waiters, the holdings and the timer under an id: the
+     * object itself, or the table of a key. Returns null if that object was deleted.
+     */
+    public static @Nullable ObjectRow findHome(View view, ObjectId id) {
+        ObjectRow row = find(view, id);
+        LockRow key = row == null ? KeyLocks.find(view, id.value()) : null;
+        return key == null ? row : find(view, new ObjectId(key.getTable()));
     }
 
     // Commands.
@@ -269,7 +281,7 @@ public final class ObjectRegistry {
     }
 
     private static String text(Kind kind) {
-        return kind.name().substring("KIND_".length()).toLowerCase(Locale.ROOT);
+        return kind.name().substring("KIND_".length()).toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     static Key key(ObjectId object) {

@@ -162,7 +162,7 @@ final class SessionTeardown {
         ObjectId object = new ObjectId(holding.number(1));
         removeIfPresent(Tables.HOLDINGS, holding);
         context.attempt("release " + object + " of " + session, () -> {
-            ObjectRow row = ObjectRegistry.find(context.rows(), object);
+            ObjectRow row = ObjectRegistry.findHome(context.rows(), object);
             boolean done = row == null // deleted: a sweep removes what the session held of it
                     || context.machine(row.getKind()).releaseHoldings(context, object, session, expired);
             if (!done && context.rows().get(Tables.HOLDINGS, holding) == null) {

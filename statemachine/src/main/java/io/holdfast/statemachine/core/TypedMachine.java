@@ -92,7 +92,7 @@ public abstract class TypedMachine<R extends MessageLite, C> implements KindMach
     }
 
     /** Replaces the head row. */
-    protected final void write(ApplyContext context, ObjectId object, R row) {
+    protected void write(ApplyContext context, ObjectId object, R row) {
         context.write(table, object, row);
     }
 

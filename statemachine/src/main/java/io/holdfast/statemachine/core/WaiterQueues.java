@@ -200,7 +200,7 @@ public final class WaiterQueues {
 
     /** Ends a wait without a grant, as its object requires. */
     void end(Waiter waiter, Waiter.End end) {
-        ObjectRow object = ObjectRegistry.find(context.rows(), waiter.object());
+        ObjectRow object = ObjectRegistry.findHome(context.rows(), waiter.object());
         if (object == null) {
             endDeleted(waiter.object(), waiter.ticket(), waiter.row());
         } else {
@@ -214,7 +214,7 @@ public final class WaiterQueues {
         if (waiter == null) {
             return CommandOutcome.decided(false);
         }
-        ObjectRow object = ObjectRegistry.find(context.rows(), waiter.object());
+        ObjectRow object = ObjectRegistry.findHome(context.rows(), waiter.object());
         if (object == null) {
             end(waiter, Waiter.End.CANCELLED); // refused with OBJECT_DELETED, as that was decided before
             return CommandOutcome.decided(false);

@@ -69,6 +69,7 @@ public final class ConditionMachine extends TypedMachine<ConditionRow, Condition
         ConditionWait wait = command.getWait();
         WaiterRow.Builder waiter = WaiterRow.newBuilder()
                 .setTag(command.getOwnerTag())
+                .setLease(LockLeases.left(context.now(), lock)) // a lease runs only while the lock is held
                 .setCondition(ConditionWaiter.newBuilder()
                         .setCondition(object.value())
                         .setHolds(lock.getHolds()));

@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
-import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.OwnerWaitRow;
@@ -28,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds cycles in the wait-for graph of owners. An owner (a session and a tag) waits for the holder of each lock that
- * it waits for. Only waits without a timeout count, and only for locks that nobody but the holder releases.
+ * it waits for. Only waits without a timeout count, and only for locks that nobody but the holder releases. A
+ * lease releases a lock too.
  *
  * <p>The search follows the holders, with one read per step, and stops after {@link #MAX_STEPS}: the cost of an acquire
  * must not grow with the number of waiters.
@@ -64,7 +64,7 @@ final class DeadlockDetector {
             Step step = open.pop();
             LockRow lock = LockOwnership.find(view, step.lock());
             // A deleted lock has waiters until later entries have refused them.
-            if (lock == null || LockOwnership.isFree(lock) || !lock.getCertain()) {
+            if (lock == null || LockOwnership.isFree(lock) || !lock.getCertain() || LockLeases.has(lock)) {
                 continue;
             }
             Party holder = new Party(lock.getSession(), lock.getTag());
@@ -107,13 +107,11 @@ final class DeadlockDetector {
 
     private static DeadlockLink link(ApplyContext context, Step step) {
         LockRow lock = LockOwnership.require(context.rows(), step.lock());
-        DeadlockLink.Builder link = DeadlockLink.newBuilder()
+        DeadlockLink.Builder link = LockOwnership.link(context.rows(), step.lock(), lock)
                 .setWaiter(Sessions.owner(
                         context.rows(),
                         new SessionId(step.waiter().session()),
                         step.waiter().tag()))
-                .setObject(step.lock().value())
-                .setName(ObjectRegistry.require(context.rows(), step.lock()).getName())
                 .setHolder(LockOwnership.holder(context.rows(), lock))
                 .setHeldNanos(context.now() - lock.getSince());
         if (step.ticket() != 0) {

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.LockAcquire;
 import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.LockExtend;
 import io.holdfast.protocol.v1.LockForced;
 import io.holdfast.protocol.v1.LockInspection;
 import io.holdfast.protocol.v1.LockRelease;
@@ -26,13 +27,14 @@ import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.WaitQueue;
 import io.holdfast.statemachine.rows.WaiterRow;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Rules of Lock and RLock. The owner of a Lock is a session. The owner of an RLock is a session and a tag, and has a
  * number of holds. A lock is free, held or closed. A closed lock is free, but cannot be acquired until its lock delay
- * has passed, because its holder expired. Waiters are served in the order of their arrival.
+ * has passed, because the session or the lease of its holder expired. Waiters are served in the order of their arrival.
  *
  * <p>The token of a grant is its revision. So tokens grow across all locks, and a token is never valid again after the
  * lock was released.
@@ -44,18 +46,27 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
 
     @Override
     protected CommandOutcome apply(ApplyContext context, ObjectId object, LockRow lock, LockCommand command) {
+        if (command.getKey().isEmpty() && KeyLocks.isDeleted(context.rows(), lock)) {
+            return context.objects().missing(object, Kind.KIND_LOCK);
+        }
         return switch (command.getOperationCase()) {
             case ACQUIRE -> acquire(context, object, lock, command.getAcquire());
             case RELEASE -> release(context, object, lock, command.getRelease());
+            case EXTEND -> extend(context, object, lock, command.getExtend());
             case FORCE_RELEASE -> forceRelease(context, object, lock);
             case OPERATION_NOT_SET -> CommandOutcome.unsupported();
         };
     }
 
+    @Override
+    protected void write(ApplyContext context, ObjectId object, LockRow lock) {
+        LockOwnership.write(context, object, lock);
+    }
+
     private CommandOutcome acquire(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
         if (lock.getReentrant()
                 && LockOwnership.isHolder(lock, context.session().value(), command.getOwnerTag())) {
-            return acquireAgain(context, object, lock);
+            return acquireAgain(context, object, lock, command.getLeaseNanos());
         }
         if (LockOwnership.isFree(lock)
                 && !LockOwnership.isClosed(lock)
@@ -65,7 +76,7 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
             if (tooMany != null) {
                 return tooMany;
             }
-            LockRow granted = LockOwnership.grant(context, object, lock, context.session(), command.getOwnerTag(), 1);
+            LockRow granted = LockOwnership.grant(context, object, lock, command);
             write(context, object, granted);
             return LockOwnership.acquired(context, object, granted, context.revision());
         }
@@ -78,6 +89,7 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         }
         WaiterRow.Builder waiter = WaiterRow.newBuilder()
                 .setTag(command.getOwnerTag())
+                .setLease(command.getLeaseNanos())
                 .setCertain(lock.getCertain() && !timeout.isGiven());
         return park(
                 context,
@@ -88,13 +100,13 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
                 longer -> lock.toBuilder().setWaiters(longer).build());
     }
 
-    private CommandOutcome acquireAgain(ApplyContext context, ObjectId object, LockRow lock) {
+    private CommandOutcome acquireAgain(ApplyContext context, ObjectId object, LockRow lock, long lease) {
         if (lock.getHolds() == Integer.MAX_VALUE) {
             return CommandOutcome.refused(
                     RefusalCode.OUT_OF_RANGE,
                     "The owner has " + Integer.MAX_VALUE + " holds of the lock, which is the limit.");
         }
-        LockRow again = lock.toBuilder().setHolds(lock.getHolds() + 1).build();
+        LockRow again = LockLeases.lengthen(context, object, lock, lease).toBuilder().setHolds(lock.getHolds() + 1).build();
         write(context, object, again);
         return LockOwnership.acquired(context, object, again, context.revision());
     }
@@ -108,6 +120,18 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
                 ? lock.toBuilder().setHolds(lock.getHolds() - 1).build()
                 : LockOwnership.grantNext(context, object, LockOwnership.release(context, object, lock));
         write(context, object, after);
+        return CommandOutcome.acknowledged();
+    }
+
+    private CommandOutcome extend(ApplyContext context, ObjectId object, LockRow lock, LockExtend command) {
+        CommandOutcome refusal = LockLeases.refusal(command);
+        if (refusal == null) {
+            refusal = LockOwnership.notHeldRefusal(context, lock, command.getOwnerTag(), command.getToken());
+        }
+        if (refusal != null) {
+            return refusal;
+        }
+        write(context, object, LockLeases.set(context, object, lock, command.getLeaseNanos()));
         return CommandOutcome.acknowledged();
     }
 
@@ -130,9 +154,7 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
     public boolean releaseHoldings(ApplyContext context, ObjectId object, SessionId session, boolean expired) {
         LockRow lock = LockOwnership.release(context, object, require(context.rows(), object));
         if (expired && lock.getDelay() > 0) {
-            long until = context.timers().deadlineIn(lock.getDelay());
-            context.timers().arm(until, object, 0);
-            lock = lock.toBuilder().setClosedUntil(until).build();
+            lock = LockOwnership.close(context, object, lock);
         }
         write(context, object, LockOwnership.grantNext(context, object, lock));
         return true;
@@ -150,8 +172,10 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
 
     @Override
     public void onTimer(ApplyContext context, ObjectId object) {
-        LockRow open =
-                require(context.rows(), object).toBuilder().setClosedUntil(0).build();
+        LockRow lock = require(context.rows(), object);
+        LockRow open = LockLeases.has(lock)
+                ? LockLeases.expire(context, object, lock)
+                : lock.toBuilder().setClosedUntil(0).build();
         write(context, object, LockOwnership.grantNext(context, object, open));
     }
 
@@ -210,8 +234,12 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
 
     @Override
     protected void inspect(ReadContext context, ObjectId object, LockRow lock, Inspection.Builder inspection) {
-        LockInspection.Builder state =
-                LockInspection.newBuilder().setWaiters(WaiterQueues.inspect(context, object, lock.getWaiters()));
+        inspection.setLock(state(context, lock).setWaiters(WaiterQueues.inspect(context, object, lock.getWaiters())));
+    }
+
+    /** Describes the lock without its waiters. */
+    static LockInspection.Builder state(ReadContext context, LockRow lock) {
+        LockInspection.Builder state = LockInspection.newBuilder();
         if (!LockOwnership.isFree(lock)) {
             state.setHeld(true)
                     .setToken(lock.getToken())
@@ -224,6 +252,9 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         if (LockOwnership.isClosed(lock)) {
             state.setClosedNanos(lock.getClosedUntil() - context.now());
         }
-        inspection.setLock(state);
+        if (LockLeases.has(lock)) {
+            state.setLeaseNanos(LockLeases.left(context.now(), lock));
+        }
+        return state;
     }
 }

@@ -5,6 +5,8 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.ConditionReply;
 import io.holdfast.protocol.v1.ConditionWoken;
+import io.holdfast.protocol.v1.DeadlockLink;
+import io.holdfast.protocol.v1.LockAcquire;
 import io.holdfast.protocol.v1.LockAcquired;
 import io.holdfast.protocol.v1.LockReply;
 import io.holdfast.protocol.v1.Owner;
@@ -15,12 +17,14 @@ import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.rows.ConditionWaiter;
 import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +40,30 @@ final class LockOwnership {
 
     /** Returns the row of the lock; null if the lock was deleted. */
     static @Nullable LockRow find(View view, ObjectId object) {
-        return view.get(Tables.LOCKS, key(object));
+        LockRow lock = view.get(Tables.LOCKS, key(object));
+        return lock == null || KeyLocks.isDeleted(view, lock) ? null : lock;
     }
 
     static LockRow require(View view, ObjectId object) {
         return view.require(Tables.LOCKS, key(object));
     }
 
+    /** Writes the row. The row of a key is removed instead, if it is not in use any more. */
     static void write(ApplyContext context, ObjectId object, LockRow lock) {
-        context.write(Tables.LOCKS, object, lock);
+        if (lock.getTable() == 0) {
+            context.write(Tables.LOCKS, object, lock);
+        } else {
+            LockKeys.write(context, object, lock);
+        }
+    }
+
+    /** Returns a link that names the lock. */
+    static DeadlockLink.Builder link(View view, ObjectId id, LockRow lock) {
+        ObjectId object = lock.getTable() == 0 ? id : new ObjectId(lock.getTable());
+        String name = ObjectRegistry.require(view, object).getName();
+        return DeadlockLink.newBuilder()
+                .setObject(object.value())
+                .setName(lock.getTable() == 0 ? name : KeyLocks.name(name, lock));
     }
 
     static boolean isFree(LockRow lock) {
@@ -161,12 +180,19 @@ final class LockOwnership {
         WaiterRow row = first.row();
         int holds = row.hasCondition() ? row.getCondition().getHolds() : 1;
         LockRow granted = grant(context, object, lock, first.session(), row.getTag(), holds);
+        granted = LockLeases.set(context, object, granted, row.getLease());
         CommandOutcome outcome = row.hasCondition()
-                ? woken(context, object, granted, row.getCondition())
-                : acquired(context, object, granted, first.ticket());
+                ? woken(context, object, granted, row)
+                : acquired(context, object, granted, first.ticket(), row.getSince());
         return granted.toBuilder()
                 .setWaiters(context.waiters().grant(lock.getWaiters(), first, outcome))
                 .build();
+    }
+
+    /** Grants the lock to the current command. The caller writes the row. */
+    static LockRow grant(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
+        LockRow granted = grant(context, object, lock, context.session(), command.getOwnerTag(), 1);
+        return LockLeases.set(context, object, granted, command.getLeaseNanos());
     }
 
     /** Grants the lock to an owner, under a new token. The caller writes the row. */
@@ -203,7 +229,7 @@ final class LockOwnership {
                                     .setToken(lock.getToken())
                                     .setSession(lock.getSession()));
         }
-        return lock.toBuilder()
+        return LockLeases.remove(context, object, lock).toBuilder()
                 .setToken(FREE)
                 .clearSession()
                 .clearTag()
@@ -212,23 +238,41 @@ final class LockOwnership {
                 .build();
     }
 
+    /** Begins the lock delay of a free lock. The caller writes the row. */
+    static LockRow close(ApplyContext context, ObjectId object, LockRow lock) {
+        long until = context.timers().deadlineIn(lock.getDelay());
+        context.timers().arm(until, object, 0);
+        return lock.toBuilder().setClosedUntil(until).build();
+    }
+
     static CommandOutcome acquired(ApplyContext context, ObjectId object, LockRow lock, long ticket) {
-        Reply.Builder reply = Reply.newBuilder()
-                .setLock(LockReply.newBuilder()
-                        .setAcquired(LockAcquired.newBuilder()
-                                .setToken(lock.getToken())
-                                .setHoldCount(lock.getHolds())
-                                .setTicket(ticket)));
+        return acquired(context, object, lock, ticket, context.now());
+    }
+
+    private static CommandOutcome acquired(
+            ApplyContext context, ObjectId object, LockRow lock, long ticket, long since) {
+        LockAcquired.Builder acquired = LockAcquired.newBuilder()
+                .setToken(lock.getToken())
+                .setHoldCount(lock.getHolds())
+                .setTicket(ticket)
+                .setLock(lock.getTable() == 0 ? 0 : object.value());
+        if (LockLeases.has(lock)) {
+            acquired.setLease(LockLeases.describe(context, lock, since));
+        }
+        Reply.Builder reply = Reply.newBuilder().setLock(LockReply.newBuilder().setAcquired(acquired));
         return granted(context, object, lock, reply, 0);
     }
 
-    private static CommandOutcome woken(ApplyContext context, ObjectId object, LockRow lock, ConditionWaiter waiter) {
-        Reply.Builder reply = Reply.newBuilder()
-                .setCondition(ConditionReply.newBuilder()
-                        .setWoken(ConditionWoken.newBuilder()
-                                .setHow(waiter.getHow())
-                                .setToken(lock.getToken())
-                                .setHoldCount(lock.getHolds())));
+    private static CommandOutcome woken(ApplyContext context, ObjectId object, LockRow lock, WaiterRow row) {
+        ConditionWaiter waiter = row.getCondition();
+        ConditionWoken.Builder woken = ConditionWoken.newBuilder()
+                .setHow(waiter.getHow())
+                .setToken(lock.getToken())
+                .setHoldCount(lock.getHolds());
+        if (LockLeases.has(lock)) {
+            woken.setLease(LockLeases.describe(context, lock, row.getSince()));
+        }
+        Reply.Builder reply = Reply.newBuilder().setCondition(ConditionReply.newBuilder().setWoken(woken));
         boolean isNotified = waiter.getHow() == ConditionWoken.How.NOTIFIED;
         return granted(context, object, lock, reply, isNotified ? waiter.getCondition() : 0);
     }

@@ -6,7 +6,6 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.DeadlockLink;
 import io.holdfast.protocol.v1.Owner;
 import io.holdfast.protocol.v1.WaitGraph;
-import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.rows.LockRow;
@@ -95,10 +94,8 @@ public final class LockWaitGraph {
             return Optional.empty();
         }
         WaiterRow waiter = view.require(Tables.WAITERS, Tables.WAITERS.key(object.value(), parked.getTicket()));
-        return Optional.of(DeadlockLink.newBuilder()
+        return Optional.of(LockOwnership.link(view, object, lock)
                 .setWaiter(Sessions.owner(view, new SessionId(waiter.getSession()), waiter.getTag()))
-                .setObject(object.value())
-                .setName(ObjectRegistry.require(view, object).getName())
                 .setWaitedNanos(context.now() - waiter.getSince())
                 .setHolder(LockOwnership.holder(view, lock))
                 .setHeldNanos(context.now() - lock.getSince())

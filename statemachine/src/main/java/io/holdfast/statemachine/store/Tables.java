@@ -110,7 +110,7 @@ public final class Tables {
     /** Objects with waiters that later entries serve: {@code object -> ServedRow}. */
     public static final Table<ServedRow> SERVED = table(19, "SERVED", ServedRow.parser());
 
-    /** Locks and RLocks: {@code object -> LockRow}. */
+    /** Locks, RLocks and the locks of keys ({@link KeyLocks}): {@code object -> LockRow}. */
     public static final Table<LockRow> LOCKS = table(20, "LOCKS", LockRow.parser());
     /** Events: {@code object -> EventRow}. */
     public static final Table<EventRow> EVENTS = table(21, "EVENTS", EventRow.parser());

@@ -6,6 +6,7 @@ import io.holdfast.client.codec.OpaqueFormat;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.errors.ObjectDeletedException;
+import io.holdfast.client.lock.SharedKeyLock;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Value;
@@ -161,6 +162,10 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
             return (isStrict() ? known.codec().strict() : known.codec()).encode(value, depth);
         }
         if (value instanceof SharedObject object) { // checked first, because it can also be a List or a Map
+            if (object instanceof SharedKeyLock) {
+                throw new IllegalArgumentException(
+                        "A value cannot refer to " + object + ". Store its table and its key instead.");
+            }
             return WireValues.reference(references == null ? object.id() : references.idOf(object));
         }
         if (value instanceof List<?> list) {

@@ -18,6 +18,7 @@ import io.holdfast.protocol.v1.ConditionCommand;
 import io.holdfast.protocol.v1.ConditionWait;
 import io.holdfast.protocol.v1.ConditionWoken;
 import io.holdfast.protocol.v1.LockAcquired;
+import io.holdfast.protocol.v1.Reply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,7 @@ final class ConditionAwait implements OpenReleases.Release {
     /** The handles of holds that the wait has got back, and that no acquire has returned. */
     private final Deque<RemoteLockHandle> unclaimed = new ArrayDeque<>(0);
 
+    private final long begun = System.nanoTime();
     private long position;
     private boolean isOpen;
     /** True if the command names no token, and its outcome has not arrived, so that it may have released any grant. */
@@ -222,11 +224,12 @@ final class ConditionAwait implements OpenReleases.Release {
                 recordFailure(e);
                 return;
             }
-            woken(completion.reply().getCondition().getWoken(), session);
+            woken(completion.reply(), session);
         }
     }
 
-    private void woken(ConditionWoken woken, Session session) {
+    private void woken(Reply reply, Session session) {
+        ConditionWoken woken = reply.getCondition().getWoken();
         takeDoubtful();
         isOver = true;
         takesGrants = false;
@@ -237,6 +240,9 @@ final class ConditionAwait implements OpenReleases.Release {
         } else {
             held.resume(woken.getToken());
             lock.heldLocks().add(held);
+        }
+        if (woken.hasLease()) {
+            held.lease().granted(reply.getRevision(), woken.getLease(), begun, System.nanoTime());
         }
         for (int holds = held.holds(); holds < woken.getHoldCount(); holds++) {
             unclaimed.add(held.handleFor(facade, 0, lock));

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * of a client share this object.
  */
 public final class HeldLocks {
+    /** Number of holds up to which none is {@linkplain #forgetEndedKeys forgotten}. */
+    private static final int REMEMBERED = 1_024;
+
     private final Map<Key, LockHold> current = new ConcurrentHashMap<>();
+    private volatile int forgetAbove = REMEMBERED;
 
     /**
      * The grants of locks without an owner. Another client may release them, so they are kept only as long as the
@@ -27,19 +31,19 @@ public final class HeldLocks {
     private final OpenReleases openReleases = new OpenReleases();
 
     /**
-     * Key of a lock and an owner. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
+     * Key of a lock and an owner; {@code part} is the key within a lock table, or empty. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
      * for records keeps a reference to the class that was compared last. This would keep the class loader of an
      * application that was stopped.
      */
-    record Key(long lock, long owner) {
+    record Key(long lock, String part, long owner) {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Key key && key.lock == lock && key.owner == owner;
+            return other instanceof Key key && key.lock == lock && key.owner == owner && key.part.equals(part);
         }
 
         @Override
         public int hashCode() {
-            return Long.hashCode(31 * lock + owner);
+            return Long.hashCode(31 * lock + owner) ^ part.hashCode();
         }
     }
 
@@ -63,12 +67,30 @@ public final class HeldLocks {
             }
             return held;
         }
-        return current.merge(key(held), held, (a, b) -> a.token() >= b.token() ? a : b);
+        if (current.size() > forgetAbove) {
+            forgetEndedKeys();
+        }
+        return current.merge(held.key(), held, (a, b) -> a.token() >= b.token() ? a : b);
+    }
+
+    /**
+     * Forgets the holds of keys that have ended without a release: a program may leave that to the lease. They stay for
+     * a while, so that a late {@code unlock} can report the loss. The search runs when the map has doubled.
+     */
+    private void forgetEndedKeys() {
+        long now = System.nanoTime();
+        for (LockHold held : current.values()) {
+            if (!held.key().part().isEmpty() && (held.isLost() || held.lease().isAbandoned(now))) {
+                held.lose(held.token(), held.isLost() ? held.loss() : LockRequests.LEASE_ENDED);
+                remove(held);
+            }
+        }
+        forgetAbove = Math.max(REMEMBERED, 2 * current.size());
     }
 
     void remove(LockHold gone) {
         if (gone.isOwned()) {
-            current.remove(key(gone), gone);
+            current.remove(gone.key(), gone);
         } else {
             synchronized (unowned) {
                 unowned.remove(gone);
@@ -92,8 +114,8 @@ public final class HeldLocks {
 
     /** Returns the hold of an owner, or null if it does not hold the lock. */
     @Nullable
-    LockHold of(long lock, long owner) {
-        return current.get(new Key(lock, owner));
+    LockHold of(Key owner) {
+        return current.get(owner);
     }
 
     /** Returns the newest hold of any owner, or null if there is none. */
@@ -104,9 +126,5 @@ public final class HeldLocks {
 
     private static Optional<LockHold> newest(Collection<LockHold> holds, long lock) {
         return holds.stream().filter(held -> held.lockId() == lock).max(Comparator.comparingLong(LockHold::token));
-    }
-
-    private static Key key(LockHold held) {
-        return new Key(held.lockId(), held.owner());
     }
 }

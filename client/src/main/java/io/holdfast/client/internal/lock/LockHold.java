@@ -4,6 +4,7 @@ package io.holdfast.client.internal.lock;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.lock.SharedMutex;
+import io.holdfast.client.object.Guard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -21,11 +22,12 @@ final class LockHold {
         LOST
     }
 
-    private final long lock;
-    private final long owner;
+    private final HeldLocks.Key key;
+    private final long guardedLock;
     private final boolean owned;
     private final Session session;
     private final Deque<RemoteLockHandle> handles = new ArrayDeque<>();
+    private final HoldLease lease = new HoldLease();
     private volatile long token;
     private volatile Phase phase = Phase.HELD;
     private volatile @Nullable String loss;
@@ -33,24 +35,29 @@ final class LockHold {
     /**
      * Creates the hold for a grant, without a handle.
      *
-     * @param owner the tag of the owner
+     * @param key the lock, and the tag of the owner
+     * @param guardedLock the id that guards name
      * @param owned whether the lock is released when the session ends
      * @param session the session of the grant
      */
-    LockHold(long lock, long owner, boolean owned, long token, Session session) {
-        this.lock = lock;
-        this.owner = owner;
+    LockHold(HeldLocks.Key key, long guardedLock, boolean owned, long token, Session session) {
+        this.key = key;
+        this.guardedLock = guardedLock;
         this.owned = owned;
         this.token = token;
         this.session = session;
     }
 
+    HeldLocks.Key key() {
+        return key;
+    }
+
     long lockId() {
-        return lock;
+        return key.lock();
     }
 
     long owner() {
-        return owner;
+        return key.owner();
     }
 
     boolean isOwned() {
@@ -63,6 +70,14 @@ final class LockHold {
 
     long token() {
         return token;
+    }
+
+    Guard guard() {
+        return new Guard(guardedLock, token);
+    }
+
+    HoldLease lease() {
+        return lease;
     }
 
     /** Returns whether the owner waits for a condition, so that it does not hold the lock. */
@@ -83,12 +98,16 @@ final class LockHold {
 
     /** Returns whether the owner holds the lock, as far as this client knows. */
     boolean isHeld() {
+        return isGranted() && !lease.isOver(System.nanoTime());
+    }
+
+    private boolean isGranted() {
         return phase == Phase.HELD && !isLost();
     }
 
-    /** Returns whether the owner holds the lock, and has not begun to release its last hold. */
+    /** Returns whether the owner may hold the lock, and has not begun to release its last hold. */
     synchronized boolean isKept() {
-        return isHeld() && handles.stream().anyMatch(RemoteLockHandle::isUnreleased);
+        return isGranted() && handles.stream().anyMatch(RemoteLockHandle::isUnreleased);
     }
 
     synchronized RemoteLockHandle handleFor(SharedMutex facade, long ticket, LockRequests requests) {

@@ -6,6 +6,7 @@ import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.KindDescriptor;
 import io.holdfast.client.internal.session.Owners;
@@ -21,7 +22,7 @@ import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.RLockParameters;
 import java.time.Duration;
 
-/** Describes locks, both plain and reentrant ones. */
+/** Describes locks, both plain and reentrant ones, and single keys of lock tables. */
 public final class LockKind implements KindDescriptor<LockInfo> {
     public static final LockKind KIND = new LockKind();
 
@@ -30,9 +31,12 @@ public final class LockKind implements KindDescriptor<LockInfo> {
     @Override
     public LockInfo info(ObjectIdentity object, Inspection inspection) {
         LockParameters lock = inspection.getParameters().getLock();
-        RLockParameters rlock = inspection.getParameters().getRlock();
-        boolean reentrant = inspection.getParameters().hasRlock();
-        LockInspection state = inspection.getLock();
+        boolean isKey = inspection.hasLockTable();
+        RLockParameters rlock = isKey ? inspection.getParameters().getLockTable().getKeys() : inspection.getParameters().getRlock();
+        boolean reentrant = isKey || inspection.getParameters().hasRlock();
+        LockInspection state = inspection.getLockTable().getKeysCount() > 0
+                ? inspection.getLockTable().getKeys(0).getState()
+                : inspection.getLock(); // a key that is not listed is free
         return new LockInfo(
                 object,
                 lock.getOwnership() != Ownership.OWNERSHIP_NONE,
@@ -54,8 +58,15 @@ public final class LockKind implements KindDescriptor<LockInfo> {
                 : new RemoteLock(object, new LockOptions(info.owned(), info.lockDelay(), info.onDeadlock()), executor);
     }
 
-    private static DeadlockPolicy policy(OnDeadlock encoded) {
+    static DeadlockPolicy policy(OnDeadlock encoded) {
         return encoded == OnDeadlock.ON_DEADLOCK_REFUSE ? DeadlockPolicy.REFUSE : DeadlockPolicy.WAIT;
+    }
+
+    /** Returns the protobuf form of the options. */
+    static RLockParameters.Builder encode(RLockOptions options) {
+        return RLockParameters.newBuilder()
+                .setLockDelayNanos(Timeouts.nanos(options.lockDelay()))
+                .setOnDeadlock(encode(options.onDeadlock()));
     }
 
     /** Returns the protobuf form of a deadlock policy. */

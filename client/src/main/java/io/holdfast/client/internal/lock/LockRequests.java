@@ -17,9 +17,11 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.LockAcquire;
 import io.holdfast.protocol.v1.LockAcquired;
 import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.LockExtend;
 import io.holdfast.protocol.v1.LockForceRelease;
 import io.holdfast.protocol.v1.LockRelease;
 import io.holdfast.protocol.v1.Reply;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +33,14 @@ final class LockRequests {
     /** Stands for the token of the current grant. */
     static final long ANY_GRANT = 0;
 
+    static final String LEASE_ENDED = "Its lease has ended.";
+
     private final ObjectRef object;
+    /** The key, if the object is a lock table; otherwise empty. */
+    private final String key;
+    /** The lease of acquires; 0 for none. */
+    private final long leaseNanos;
+
     private final boolean owned;
     private final boolean reentrant;
     private final LongSupplier owner;
@@ -40,12 +49,16 @@ final class LockRequests {
 
     private LockRequests(
             ObjectRef object,
+            String key,
+            long leaseNanos,
             boolean owned,
             boolean reentrant,
             LongSupplier owner,
             CommandExecutor executor,
             HeldLocks heldLocks) {
         this.object = object;
+        this.key = key;
+        this.leaseNanos = leaseNanos;
         this.owned = owned;
         this.reentrant = reentrant;
         this.owner = owner;
@@ -54,11 +67,11 @@ final class LockRequests {
     }
 
     static LockRequests ofLock(ObjectRef object, boolean owned, CommandExecutor executor) {
-        return new LockRequests(object, owned, false, LockRequests::thread, executor, heldLocks(executor));
+        return new LockRequests(object, "", 0, owned, false, LockRequests::thread, executor, heldLocks(executor));
     }
 
     static LockRequests ofRLock(ObjectRef object, CommandExecutor executor) {
-        return new LockRequests(object, true, true, LockRequests::thread, executor, heldLocks(executor));
+        return new LockRequests(object, "", 0, true, true, LockRequests::thread, executor, heldLocks(executor));
     }
 
     private static HeldLocks heldLocks(CommandExecutor executor) {
@@ -66,7 +79,15 @@ final class LockRequests {
     }
 
     LockRequests ownedBy(LongSupplier tag) {
-        return new LockRequests(object, owned, reentrant, tag, executor, heldLocks);
+        return new LockRequests(object, key, leaseNanos, owned, reentrant, tag, executor, heldLocks);
+    }
+
+    LockRequests forKey(String ofTable) {
+        return new LockRequests(object, ofTable, leaseNanos, owned, reentrant, owner, executor, heldLocks);
+    }
+
+    LockRequests withLease(Duration lease) {
+        return new LockRequests(object, key, HoldLease.nanos(lease), owned, reentrant, owner, executor, heldLocks);
     }
 
     private static long thread() {
@@ -75,6 +96,15 @@ final class LockRequests {
 
     ObjectRef object() {
         return object;
+    }
+
+    String key() {
+        return key;
+    }
+
+    /** Returns the name of the lock for messages. */
+    String label() {
+        return key.isEmpty() ? object.toString() : "'" + key + "' of " + object;
     }
 
     boolean isReentrant() {
@@ -100,7 +130,7 @@ final class LockRequests {
      */
     @Nullable
     LockHold current() {
-        LockHold own = heldLocks.of(object.id(), owner());
+        LockHold own = heldLocks.of(holdOf(owner()));
         return own != null || reentrant ? own : heldLocks.newest(object.id());
     }
 
@@ -110,16 +140,20 @@ final class LockRequests {
         return owned ? current() : heldLocks.unowned(object.id());
     }
 
+    TypedQuery<LockInfo> inspection() {
+        return Inspections.of(object.id(), key, LockKind.KIND);
+    }
+
     /** Returns a query whether the token is the current one of the lock. */
     TypedQuery<Boolean> isCurrent(long token) {
-        TypedQuery<LockInfo> inspection = Inspections.of(object.id(), LockKind.KIND);
+        TypedQuery<LockInfo> inspection = inspection();
         return new TypedQuery<>(
                 inspection.query(), inspection.reader().andThen(lock -> lock.held() && lock.token() == token));
     }
 
     /** Returns the number of the caller's holds, as far as this client knows. */
     int holds() {
-        LockHold own = heldLocks.of(object.id(), owner());
+        LockHold own = heldLocks.of(holdOf(owner()));
         return own != null && own.isHeld() ? own.holds() : 0;
     }
 
@@ -144,7 +178,8 @@ final class LockRequests {
 
     private WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos, LongSupplier position) {
         long tag = owner();
-        LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag);
+        LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag).setLeaseNanos(leaseNanos);
+        long begun = System.nanoTime();
         AtomicReference<@Nullable RemoteLockHandle> handle = new AtomicReference<>();
         return WaitCommand.of(
                         WaitPolicy.GRANT,
@@ -158,25 +193,24 @@ final class LockRequests {
                 })
                 .recordedBy((completion, session) -> {
                     if (completion.isGrant()) {
-                        handle.set(record(
-                                facade,
-                                tag,
-                                position,
-                                completion.reply().getLock().getAcquired(),
-                                session));
+                        handle.set(record(facade, tag, position, begun, completion.reply(), session));
                     }
                 });
     }
 
     private RemoteLockHandle record(
-            SharedMutex facade, long tag, LongSupplier sentAt, LockAcquired acquired, Session session) {
+            SharedMutex facade, long tag, LongSupplier sentAt, long begun, Reply reply, Session session) {
+        LockAcquired acquired = reply.getLock().getAcquired();
         OpenReleases open = heldLocks.openReleases();
         HeldLocks.Key key = keyOf(tag);
         synchronized (open) {
             long position = sentAt.getAsLong();
             RemoteLockHandle handle = open.join(key, position, acquired);
+            LockHold held = handle != null ? handle.hold() : held(tag, acquired.getLock(), acquired.getToken(), session);
+            if (acquired.hasLease()) {
+                held.lease().granted(reply.getRevision(), acquired.getLease(), begun, System.nanoTime());
+            }
             if (handle == null) {
-                LockHold held = held(tag, acquired.getToken(), session);
                 handle = held.handleFor(facade, acquired.getTicket(), this);
                 open.offer(key, position, held, acquired.getTicket() == acquired.getToken());
             }
@@ -186,7 +220,11 @@ final class LockRequests {
 
     /** Returns the key of an owner's open releases. All threads share a lock that is not reentrant. */
     HeldLocks.Key keyOf(long tag) {
-        return new HeldLocks.Key(object.id(), reentrant ? tag : 0);
+        return holdOf(reentrant ? tag : 0);
+    }
+
+    private HeldLocks.Key holdOf(long tag) {
+        return new HeldLocks.Key(object.id(), key, tag);
     }
 
     /** Removes an open release after a query, whose answer follows the outcomes of all earlier commands. */
@@ -197,7 +235,33 @@ final class LockRequests {
 
     /** Records a grant that has no handle yet. */
     LockHold held(long tag, long token, Session session) {
-        return heldLocks.join(new LockHold(object.id(), tag, owned, token, session));
+        return held(tag, 0, token, session);
+    }
+
+    private LockHold held(long tag, long idOfKey, long token, Session session) {
+        return heldLocks.join(new LockHold(holdOf(tag), key.isEmpty() ? object.id() : idOfKey, owned, token, session));
+    }
+
+    /** Changes the lease of the caller's grant. */
+    void extendLease(Duration lease) {
+        LockHold held = followingWait();
+        RemoteLockHandle handle = held == null ? null : held.newest();
+        if (handle == null) {
+            throw new IllegalMonitorStateException("Lock " + label() + " is not held by the caller. Acquire it first.");
+        }
+        handle.extendLease(lease);
+    }
+
+    /** Returns the command for a new lease. From now on, the hold ends no later than that lease. */
+    TypedCommand<@Nullable Void> extension(LockHold held, long nanos) {
+        LockExtend.Builder extend =
+                LockExtend.newBuilder().setToken(held.token()).setOwnerTag(held.owner()).setLeaseNanos(nanos);
+        long until = held.lease().request(nanos, System.nanoTime());
+        return new TypedCommand<>(
+                command(LockCommand.newBuilder().setExtend(extend)),
+                reply -> null,
+                (completion, session) ->
+                        held.lease().answered(until, completion.isGrant() ? completion.reply().getRevision() : 0));
     }
 
     void unlock() {
@@ -262,8 +326,8 @@ final class LockRequests {
                 reply -> reply.getLock().getForced().getWasHeld()));
     }
 
-    /** Returns the executor for a release. A grant that a session owns must be released by that session. */
-    private CommandExecutor executorFor(LockHold held) {
+    /** Returns the executor for a release or an extension. Only the session that owns a grant may send them. */
+    CommandExecutor executorFor(LockHold held) {
         return owned ? executor.boundTo(held.session()) : executor;
     }
 
@@ -275,11 +339,11 @@ final class LockRequests {
     }
 
     private Command.Builder command(LockCommand.Builder lock) {
-        return Command.newBuilder().setLock(lock.setObject(object.id()));
+        return Command.newBuilder().setLock(lock.setObject(object.id()).setKey(key));
     }
 
     LeaseLostException lost(long token, @Nullable String why) {
-        return new LeaseLostException("Lock " + object + " with token " + token + " is no longer held. " + why
+        return new LeaseLostException("Lock " + label() + " with token " + token + " is no longer held. " + why
                 + " Another owner may have acquired it. Commands that were guarded by the token have had no effect "
                 + "since then.");
     }

@@ -10,13 +10,18 @@ import io.holdfast.client.lock.SharedLock;
 import io.holdfast.protocol.v1.LockParameters;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
+import java.time.Duration;
 
 /** A lock whose owner is the client. */
 public final class RemoteLock extends RemoteMutex implements SharedLock {
     private final LockOptions options;
 
     RemoteLock(ObjectRef object, LockOptions options, CommandExecutor executor) {
-        super(LockRequests.ofLock(object, options.owned(), executor));
+        this(options, LockRequests.ofLock(object, options.owned(), executor));
+    }
+
+    private RemoteLock(LockOptions options, LockRequests requests) {
+        super(requests);
         this.options = options;
     }
 
@@ -27,6 +32,11 @@ public final class RemoteLock extends RemoteMutex implements SharedLock {
                 .setLockDelayNanos(Timeouts.nanos(options.lockDelay()))
                 .setOnDeadlock(LockKind.encode(options.onDeadlock()));
         return new RemoteLock(opener.open(Parameters.newBuilder().setLock(lock)), options, opener.executor());
+    }
+
+    @Override
+    public SharedLock withLease(Duration lease) {
+        return new RemoteLock(options, requests().withLease(lease));
     }
 
     @Override

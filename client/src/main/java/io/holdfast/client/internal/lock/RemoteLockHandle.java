@@ -5,11 +5,14 @@ import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.internal.command.SessionOwned;
+import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.object.Guard;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,7 +61,11 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
 
     @Override
     public Guard guard() {
-        return new Guard(lock.id(), token());
+        return holding.guard();
+    }
+
+    LockHold hold() {
+        return holding;
     }
 
     @Override
@@ -73,7 +80,57 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
 
     @Override
     public boolean isHeld() {
-        return isUnreleased() && holding.isHeld() && holding.session().state() == SessionState.CONNECTED;
+        return isUnreleased() && holding.isHeld() && holding.session().state() == SessionState.CONNECTED
+                && !requests.executor().client().keeper().isClosing(); // the cluster may have ended the session
+    }
+
+    @Override
+    public Optional<Duration> leaseLeft() {
+        return holding.lease().left(System.nanoTime());
+    }
+
+    @Override
+    public void extendLease(Duration lease) {
+        TypedCommand<@Nullable Void> extension = extension(HoldLease.nanos(lease));
+        try {
+            requests.executorFor(holding).execute(extension);
+        } catch (RuntimeException e) {
+            throw notExtended(e);
+        }
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> extendLeaseAsync(Duration lease) {
+        TypedCommand<@Nullable Void> extension;
+        try {
+            extension = extension(HoldLease.nanos(lease));
+        } catch (IllegalMonitorStateException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return requests.executorFor(holding).executeAsync(extension).exceptionally(error -> {
+            throw error instanceof RuntimeException e ? notExtended(e) : new CompletionException(error);
+        });
+    }
+
+    private TypedCommand<@Nullable Void> extension(long nanos) {
+        if (!isUnreleased() || holding.isWaiting()) {
+            throw new IllegalMonitorStateException("Lock " + label()
+                    + " is not held: this handle was released, or its owner waits for a condition.");
+        }
+        if (holding.isLost()) {
+            throw lost(holding.loss());
+        }
+        return requests.extension(holding, nanos);
+    }
+
+    private RuntimeException notExtended(RuntimeException e) {
+        boolean isLost = e instanceof IllegalMonitorStateException || (e instanceof SessionLostException && holding.isOwned());
+        return isLost ? lost(cause(e)) : e;
+    }
+
+    /** Returns why the cluster has refused a command of this hold. */
+    private String cause(RuntimeException refusal) {
+        return (holding.lease().isOver(System.nanoTime()) ? LockRequests.LEASE_ENDED + " " : "") + refusal.getMessage();
     }
 
     @Override
@@ -174,7 +231,7 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
         }
         if (e instanceof IllegalMonitorStateException) {
             ended();
-            return lost(e.getMessage());
+            return lost(cause(e));
         }
         if (e instanceof SessionLostException) {
             ended();
@@ -189,7 +246,7 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
     }
 
     private String label() {
-        return requests.object().toString();
+        return requests.label();
     }
 
     @Override

@@ -82,6 +82,11 @@ public abstract sealed class RemoteMutex extends RemoteObject<LockInfo> implemen
         requests.unlock();
     }
 
+    @Override
+    public void extendLease(Duration lease) {
+        requests.extendLease(lease);
+    }
+
     // ---- conditions ----------------------------------------------------------------------------------
 
     @Override
@@ -100,6 +105,11 @@ public abstract sealed class RemoteMutex extends RemoteObject<LockInfo> implemen
     }
 
     // ---- state ---------------------------------------------------------------------------------------
+
+    @Override
+    public LockInfo inspect() {
+        return executor.query(requests.inspection());
+    }
 
     @Override
     public boolean isLocked() {

@@ -46,7 +46,12 @@ public final class Inspections {
 
     /** Returns the query for the state of an object whose kind is known. */
     public static <I extends ObjectInfo> TypedQuery<I> of(long id, KindDescriptor<I> kind) {
-        return new TypedQuery<>(inspect(InspectQuery.newBuilder().setObject(id)), answer -> {
+        return of(id, "", kind);
+    }
+
+    /** Returns the query for the state of one key of a lock table; of the whole object if the key is empty. */
+    public static <I extends ObjectInfo> TypedQuery<I> of(long id, String key, KindDescriptor<I> kind) {
+        return new TypedQuery<>(inspect(InspectQuery.newBuilder().setObject(id).setKey(key)), answer -> {
             Inspection inspection = answer.getInspection();
             return kind.info(identity(inspection), inspection);
         });

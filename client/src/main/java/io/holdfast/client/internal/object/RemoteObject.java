@@ -43,16 +43,22 @@ public abstract class RemoteObject<I extends ObjectInfo> implements SharedObject
         return executor.query(Inspections.of(object.id(), kind));
     }
 
+    /** Returns the key of the part that this instance stands for; empty for the whole object. */
+    protected String part() {
+        return "";
+    }
+
     /** Returns whether the other object is an instance for the same object of the cluster. */
     @Override
     public final boolean equals(@Nullable Object other) {
         return other instanceof RemoteObject<?> remote
                 && object.id() == remote.object.id()
+                && part().equals(remote.part())
                 && executor.client().sharesClusterWith(remote.executor.client());
     }
 
     @Override
     public final int hashCode() {
-        return Long.hashCode(object.id());
+        return Long.hashCode(object.id()) ^ part().hashCode();
     }
 }

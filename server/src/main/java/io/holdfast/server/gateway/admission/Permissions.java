@@ -73,9 +73,10 @@ public final class Permissions {
             return null;
         }
         long lock = forced.orElse(0);
+        String key = command.getLock().getKey().isEmpty() ? "" : "[" + command.getLock().getKey() + "]";
         return command.hasDelete()
                 ? removals.begin(login, "Delete", command.getDelete().getName())
-                : removals.begin(login, "ForceRelease", "object " + lock + " " + name(lock));
+                : removals.begin(login, "ForceRelease", "object " + lock + " " + name(lock) + key);
     }
 
     /** Records the removals whose outcomes this node may never read. */
