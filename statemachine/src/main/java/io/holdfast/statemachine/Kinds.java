@@ -139,7 +139,12 @@ public final class Kinds implements KindRegistry {
                 var it = command.getLock();
                 Right right = it.hasForceRelease() ? Right.RIGHT_MANAGE : Right.RIGHT_WRITE;
                 var machine = it.getKey().isEmpty() ? lock : lockTable;
-                yield command(it.getOperationCase(), it.getObject(), right, SMALL, context -> machine.apply(context, it))
+                yield command(
+                                it.getOperationCase(),
+                                it.getObject(),
+                                right,
+                                SMALL,
+                                context -> machine.apply(context, it))
                         .givingBackIf(it.hasRelease());
             }
             case CONDITION -> {

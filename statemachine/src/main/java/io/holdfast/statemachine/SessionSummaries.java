@@ -86,7 +86,9 @@ record SessionSummaries(ReadContext context, Policy policy) {
         LockRow key = KeyLocks.find(context.view(), id);
         if (key != null) {
             NamedObject table = object(key.getTable());
-            return table.toBuilder().setName(KeyLocks.name(table.getName(), key)).build();
+            return table.toBuilder()
+                    .setName(KeyLocks.name(table.getName(), key))
+                    .build();
         }
         NamedObject.Builder object = NamedObject.newBuilder().setObject(id);
         ObjectRow row = ObjectRegistry.find(context.view(), new ObjectId(id));

@@ -77,6 +77,13 @@ public final class Timers {
         context.rows().delete(Tables.TIMERS, key(deadline, object, ticket));
     }
 
+    /** Removes the timer of a part that a sweep removes, unless it has fired since the part was left to the sweep. */
+    public void disarmIfArmed(long deadline, ObjectId object, long ticket) {
+        if (isArmed(new Due(deadline, object, ticket))) {
+            disarm(deadline, object, ticket);
+        }
+    }
+
     /** Returns whether a timer, which was due, has neither fired nor been disarmed since. */
     boolean isArmed(Due timer) {
         return context.rows().get(Tables.TIMERS, key(timer.deadline(), timer.object(), timer.ticket())) != null;

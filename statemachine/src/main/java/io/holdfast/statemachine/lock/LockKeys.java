@@ -48,7 +48,9 @@ final class LockKeys {
     /** Replaces the lock of a key, or removes the key if it is not in use any more. */
     static void write(ApplyContext context, ObjectId id, LockRow lock) {
         Rows rows = context.rows();
-        if (LockOwnership.isFree(lock) && !LockOwnership.isClosed(lock) && lock.getWaiters().getLength() == 0) {
+        if (LockOwnership.isFree(lock)
+                && !LockOwnership.isClosed(lock)
+                && lock.getWaiters().getLength() == 0) {
             rows.deleteUnread(KeyLocks.KEYS, KeyLocks.KEYS.key(lock.getTable(), lock.getKey()));
             rows.delete(Tables.LOCKS, Tables.LOCKS.key(id.value()));
             count(context, lock, -1);
@@ -61,7 +63,11 @@ final class LockKeys {
     private static void count(ApplyContext context, LockRow lock, int change) {
         Key key = TABLES.key(lock.getTable());
         LockTableRow table = context.rows().require(TABLES, key);
-        context.rows().upsert(TABLES, key, table.toBuilder().setKeys(table.getKeys() + change).build());
+        context.rows()
+                .upsert(
+                        TABLES,
+                        key,
+                        table.toBuilder().setKeys(table.getKeys() + change).build());
         context.changed(new ObjectId(lock.getTable()));
     }
 

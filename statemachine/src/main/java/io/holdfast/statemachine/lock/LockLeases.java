@@ -48,7 +48,8 @@ final class LockLeases {
 
     /** Ends the grant whose timer has fired. The holder may still run, so the lock delay applies. */
     static LockRow expire(ApplyContext context, ObjectId object, LockRow held) {
-        LockRow free = LockOwnership.release(context, object, held.toBuilder().clearLeaseUntil().build());
+        LockRow free = LockOwnership.release(
+                context, object, held.toBuilder().clearLeaseUntil().build());
         return free.getDelay() > 0 ? LockOwnership.close(context, object, free) : free;
     }
 

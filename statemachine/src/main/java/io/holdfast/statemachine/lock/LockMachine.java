@@ -106,7 +106,9 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
                     RefusalCode.OUT_OF_RANGE,
                     "The owner has " + Integer.MAX_VALUE + " holds of the lock, which is the limit.");
         }
-        LockRow again = LockLeases.lengthen(context, object, lock, lease).toBuilder().setHolds(lock.getHolds() + 1).build();
+        LockRow again = LockLeases.lengthen(context, object, lock, lease).toBuilder()
+                .setHolds(lock.getHolds() + 1)
+                .build();
         write(context, object, again);
         return LockOwnership.acquired(context, object, again, context.revision());
     }

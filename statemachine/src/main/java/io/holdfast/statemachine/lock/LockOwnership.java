@@ -272,7 +272,8 @@ final class LockOwnership {
         if (LockLeases.has(lock)) {
             woken.setLease(LockLeases.describe(context, lock, row.getSince()));
         }
-        Reply.Builder reply = Reply.newBuilder().setCondition(ConditionReply.newBuilder().setWoken(woken));
+        Reply.Builder reply =
+                Reply.newBuilder().setCondition(ConditionReply.newBuilder().setWoken(woken));
         boolean isNotified = waiter.getHow() == ConditionWoken.How.NOTIFIED;
         return granted(context, object, lock, reply, isNotified ? waiter.getCondition() : 0);
     }

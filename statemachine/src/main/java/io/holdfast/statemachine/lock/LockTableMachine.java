@@ -115,7 +115,8 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     @Override
     public Parameters persistentParameters(Parameters parameters) {
         return Parameters.newBuilder()
-                .setLockTable(LockTableParameters.newBuilder().setKeys(LockSettings.persistent(ofKeys(parameters)).getRlock()))
+                .setLockTable(LockTableParameters.newBuilder()
+                        .setKeys(LockSettings.persistent(ofKeys(parameters)).getRlock()))
                 .build();
     }
 
@@ -149,7 +150,12 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     @Override
     public SweepProgress sweep(ApplyContext context, Contents contents, long number, @Nullable Key from, int limit) {
         return context.sweeps()
-                .remove(KeyLocks.KEYS, number, from, limit, key -> LockKeys.sweep(context, new ObjectId(key.getLock())));
+                .remove(
+                        KeyLocks.KEYS,
+                        number,
+                        from,
+                        limit,
+                        key -> LockKeys.sweep(context, new ObjectId(key.getLock())));
     }
 
     @Override
@@ -170,7 +176,9 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     }
 
     private static WaitersInspection countWaiters(LockRow lock) {
-        return WaitersInspection.newBuilder().setTotal(lock.getWaiters().getLength()).build();
+        return WaitersInspection.newBuilder()
+                .setTotal(lock.getWaiters().getLength())
+                .build();
     }
 
     /** Describes an existing table with only that key, if it is in use, and with the waiters of the key. */
@@ -185,7 +193,8 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
         return state.build();
     }
 
-    private static KeyInspection inspect(ReadContext context, ObjectId id, Function<LockRow, WaitersInspection> waiters) {
+    private static KeyInspection inspect(
+            ReadContext context, ObjectId id, Function<LockRow, WaitersInspection> waiters) {
         LockRow lock = LockOwnership.require(context.view(), id);
         return KeyInspection.newBuilder()
                 .setKey(lock.getKey())

@@ -90,12 +90,16 @@ final class ConditionModel extends ObjectModel {
 
     private void await(WorldModel world, long tag, ConditionWait await) {
         LockModel own = lock(world);
+        ModelWait wait;
         if (await.hasTimeoutNanos() && await.getTimeoutNanos() == 0) {
-            own.comesBack(world.park(own, tag, null), new LockModel.Comeback(id, own.holds(), How.TIMED_OUT));
+            wait = world.park(own, tag, null);
+            own.comesBack(wait, new LockModel.Comeback(id, own.holds(), How.TIMED_OUT));
         } else {
             Long timeout = await.hasTimeoutNanos() ? (Long) await.getTimeoutNanos() : null;
-            givenUp.put(world.park(this, tag, timeout), own.holds());
+            wait = world.park(this, tag, timeout);
+            givenUp.put(wait, own.holds());
         }
+        own.pauseLease(world, wait);
         own.free(world);
         own.passOn(world);
     }

@@ -32,8 +32,8 @@ final class DeadlockModel {
         return reached.contains(party);
     }
 
-    private static Stream<LockModel> locks(WorldModel world) {
-        return world.objects().stream().filter(LockModel.class::isInstance).map(LockModel.class::cast);
+    static Stream<LockModel> locks(WorldModel world) {
+        return Stream.concat(world.objects().stream(), world.keys.all().stream()).filter(lock -> lock instanceof LockModel && !lock.isDeleted()).map(LockModel.class::cast);
     }
 
     /** Returns whether the links are a cycle that begins with the wait of the owner for that lock. */
@@ -42,7 +42,7 @@ final class DeadlockModel {
         for (DeadlockLink link : links) {
             boolean isFirst = link.equals(links.get(0));
             if (!LockOwner.of(link.getWaiter()).equals(waiter)
-                    || (isFirst ? link.getObject() != lock.id || link.getWaitedNanos() != 0 : !waits(world, link))
+                    || (isFirst ? !lock.isNamedBy(link) || link.getWaitedNanos() != 0 : !waits(world, link))
                     || !isHeld(world, link)) {
                 return false;
             }
@@ -52,8 +52,7 @@ final class DeadlockModel {
     }
 
     private static boolean waits(WorldModel world, DeadlockLink link) {
-        return world.object(link.getObject()) instanceof LockModel lock
-                && lock.certainWaits().stream()
+        return locks(world).filter(lock -> lock.isNamedBy(link)).flatMap(lock -> lock.certainWaits().stream())
                         .anyMatch(wait -> isBy(wait, link) && world.now() - wait.since() == link.getWaitedNanos());
     }
 
@@ -63,10 +62,9 @@ final class DeadlockModel {
 
     private static boolean isHeld(WorldModel world, DeadlockLink link) {
         LockOwner holder = LockOwner.of(link.getHolder());
-        return world.object(link.getObject()) instanceof LockModel lock
+        return locks(world).anyMatch(lock -> lock.isNamedBy(link)
                 && holder.equals(lock.certainHolder())
                 && WaitQueueRows.owner(holder.session(), holder.tag()).equals(link.getHolder())
-                && link.getHeldNanos() == world.now() - lock.since()
-                && link.getName().equals(lock.name());
+                && link.getHeldNanos() == world.now() - lock.since());
     }
 }

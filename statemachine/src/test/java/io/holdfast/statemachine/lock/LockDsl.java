@@ -6,7 +6,9 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.LockAcquire;
 import io.holdfast.protocol.v1.LockAcquired;
 import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.LockExtend;
 import io.holdfast.protocol.v1.LockForceRelease;
+import io.holdfast.protocol.v1.LockLease;
 import io.holdfast.protocol.v1.LockParameters;
 import io.holdfast.protocol.v1.LockRelease;
 import io.holdfast.protocol.v1.OnDeadlock;
@@ -20,6 +22,8 @@ import java.util.List;
 /**
  * {@code open L lock [none] [refuse] [delay]}, {@code lock.acquire L [t1] [timeout]}, {@code lock.release L [t1]
  * [token]}, {@code lock.force L}; {@code t1} is who of the session acts. A second hold is {@code granted #1 x2}.
+ * An acquire may have the word {@code lease=5s}, and {@code lock.extend L [t1] 5s [token]} changes the lease. Its grant is
+ * {@code granted #1 for 5000ms after 0ms}.
  */
 public final class LockDsl implements KindDsl {
     @Override
@@ -40,7 +44,14 @@ public final class LockDsl implements KindDsl {
     public Command.Builder command(Script script, String verb, ObjectId object, List<String> words) {
         long tag = tag(words);
         List<String> rest = withoutTag(words);
+        if (!rest.isEmpty() && rest.get(rest.size() - 1).startsWith("lease=")) {
+            Command.Builder acquire = command(script, verb, object, words.subList(0, words.size() - 1));
+            long lease = Script.nanos(rest.get(rest.size() - 1).substring("lease=".length()));
+            acquire.getLockBuilder().getAcquireBuilder().setLeaseNanos(lease);
+            return acquire;
+        }
         return switch (verb) {
+            case "extend" -> extendAs(tag, object, Script.nanos(rest.get(0)), rest.size() == 1 ? 0 : script.token(rest.get(1)));
             case "acquire" ->
                 rest.isEmpty() ? acquireAs(tag, object) : acquireAs(tag, object, Script.nanos(rest.get(0)));
             case "release" -> releaseAs(tag, object, rest.isEmpty() ? 0 : script.token(rest.get(0)));
@@ -71,11 +82,16 @@ public final class LockDsl implements KindDsl {
         return switch (reply.getLock().getReplyCase()) {
             case ACQUIRED -> {
                 LockAcquired acquired = reply.getLock().getAcquired();
-                yield "granted " + script.tellToken(acquired.getToken()) + holds(acquired.getHoldCount());
+                yield "granted " + script.tellToken(acquired.getToken()) + holds(acquired.getHoldCount())
+ + (acquired.hasLease() ? lease(acquired.getLease()) : "");
             }
             case FORCED -> reply.getLock().getForced().getWasHeld() ? "forced" : "forced-free";
             case REPLY_NOT_SET -> throw new AssertionError(reply);
         };
+    }
+
+    static String lease(LockLease lease) {
+        return " for " + lease.getLeftNanos() / 1_000_000 + "ms after " + lease.getWaitedNanos() / 1_000_000 + "ms";
     }
 
     static String holds(int holds) {
@@ -114,6 +130,11 @@ public final class LockDsl implements KindDsl {
                 lock,
                 LockCommand.newBuilder()
                         .setRelease(LockRelease.newBuilder().setOwnerTag(tag).setToken(token)));
+    }
+
+    static Command.Builder extendAs(long tag, ObjectId lock, long leaseNanos, long token) {
+        LockExtend.Builder extend = LockExtend.newBuilder().setOwnerTag(tag).setToken(token).setLeaseNanos(leaseNanos);
+        return of(lock, LockCommand.newBuilder().setExtend(extend));
     }
 
     public static Command.Builder force(ObjectId lock) {

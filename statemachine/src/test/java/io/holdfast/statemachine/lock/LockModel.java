@@ -8,12 +8,15 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ConditionReply;
 import io.holdfast.protocol.v1.ConditionWoken;
 import io.holdfast.protocol.v1.ConditionWoken.How;
+import io.holdfast.protocol.v1.DeadlockLink;
 import io.holdfast.protocol.v1.InspectQuery;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.LockAcquire;
 import io.holdfast.protocol.v1.LockAcquired;
+import io.holdfast.protocol.v1.LockExtend;
 import io.holdfast.protocol.v1.LockForced;
 import io.holdfast.protocol.v1.LockInspection;
+import io.holdfast.protocol.v1.LockLease;
 import io.holdfast.protocol.v1.LockParameters;
 import io.holdfast.protocol.v1.LockRelease;
 import io.holdfast.protocol.v1.LockReply;
@@ -33,6 +36,7 @@ import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WaitQueueRows;
 import io.holdfast.statemachine.world.WorldModel;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +44,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Model of a Lock or an RLock. */
-final class LockModel extends ObjectModel {
+class LockModel extends ObjectModel {
     private final boolean reentrant;
     private final boolean owned;
     private final boolean certain;
@@ -55,6 +59,10 @@ final class LockModel extends ObjectModel {
     private long since;
     /** End of the lock delay; 0 if the lock is not closed. */
     private long closedUntil;
+    /** End of the lease; 0 if there is none. */
+    private long leaseUntil;
+    /** Leases that begin when waiters get the lock, by the order of the waits. */
+    private final Map<Long, Long> leases = new HashMap<>();
     /** Waiters that were notified, or timed out, at a condition. */
     private final Map<ModelWait, Comeback> comebacks = new LinkedHashMap<>();
 
@@ -71,6 +79,27 @@ final class LockModel extends ObjectModel {
                 : lock.getOnDeadlock() == OnDeadlock.ON_DEADLOCK_REFUSE;
         certain = reentrant || refuses;
         delay = reentrant ? parameters.getRlock().getLockDelayNanos() : lock.getLockDelayNanos();
+    }
+
+    /** Returns whether the lock is neither held, nor awaited, nor closed. */
+    boolean isIdle() {
+        return token == 0 && closedUntil == 0 && queue.isEmpty();
+    }
+
+    /** Returns the id that a grant names; 0 unless this is the lock of a key. */
+    long idInGrants() {
+        return 0;
+    }
+
+    /** Returns whether a link of a deadlock names this lock. */
+    boolean isNamedBy(DeadlockLink link) {
+        return link.getObject() == id && link.getName().equals(name());
+    }
+
+    /** Addresses a command to this lock. */
+    Command.Builder addressed(Command.Builder command) {
+        command.getLockBuilder().setObject(id);
+        return command;
     }
 
     boolean isHeldBy(long session) {
@@ -96,7 +125,7 @@ final class LockModel extends ObjectModel {
     /** Returns the holder if no other owner can release the lock; null otherwise. */
     @Nullable
     LockOwner certainHolder() {
-        return certain && token != 0 ? new LockOwner(holder, tag) : null;
+        return certain && token != 0 && leaseUntil == 0 ? new LockOwner(holder, tag) : null;
     }
 
     /** Returns the waiters that only the holder can end. */
@@ -119,6 +148,7 @@ final class LockModel extends ObjectModel {
         switch (command.getLock().getOperationCase()) {
             case ACQUIRE -> acquire(world, command, command.getLock().getAcquire());
             case RELEASE -> release(world, command.getLock().getRelease());
+            case EXTEND -> extend(world, command.getLock().getExtend());
             case FORCE_RELEASE -> force(world);
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
         }
@@ -129,8 +159,12 @@ final class LockModel extends ObjectModel {
         boolean endless = !acquire.hasTimeoutNanos();
         if (reentrant && isHeldBy(party)) {
             holds++;
-            world.done(was -> acquired(token, holds, was.getRevision()));
+            if (leaseUntil != 0 && world.now() + acquire.getLeaseNanos() > leaseUntil) {
+                lease(world, acquire.getLeaseNanos());
+            }
+            world.done(was -> withLease(world, acquired(token, holds, was.getRevision()), world.now()));
         } else if (token == 0 && closedUntil == 0 && queue.isEmpty()) {
+            lease(world, acquire.getLeaseNanos());
             grant(
                     world,
                     Invariant.SEMANTICS,
@@ -138,7 +172,7 @@ final class LockModel extends ObjectModel {
                     command.getSequence(),
                     1,
                     0,
-                    was -> acquired(was.getRevision(), 1, was.getRevision()));
+                    was -> withLease(world, acquired(was.getRevision(), 1, was.getRevision()), world.now()));
         } else if (!endless && acquire.getTimeoutNanos() == 0) {
             world.timedOut();
         } else if (endless && refuses && DeadlockModel.wouldClose(world, this, party)) {
@@ -147,23 +181,69 @@ final class LockModel extends ObjectModel {
                     RefusalCode.DEADLOCK,
                     refusal -> DeadlockModel.isOne(world, this, party, refusal.getDeadlockList()));
         } else {
-            world.park(this, party.tag(), endless ? null : (Long) acquire.getTimeoutNanos());
+            ModelWait wait = world.park(this, party.tag(), endless ? null : (Long) acquire.getTimeoutNanos());
+            leases.put(wait.order(), acquire.getLeaseNanos());
         }
     }
 
+    private void extend(WorldModel world, LockExtend extend) {
+        RefusalCode refusal = extend.getLeaseNanos() == 0
+                ? RefusalCode.INVALID_ARGUMENT
+                : notHeld(world, extend.getOwnerTag(), extend.getToken());
+        if (refusal != null) {
+            world.refused(refusal);
+        } else {
+            lease(world, extend.getLeaseNanos());
+            world.acknowledged();
+        }
+    }
+
+    /** Replaces the lease by one that begins now, or by none if it is 0. */
+    private void lease(WorldModel world, long nanos) {
+        if (leaseUntil != 0) {
+            world.disarm(leaseUntil, this);
+        }
+        leaseUntil = nanos == 0 ? 0 : world.now() + nanos;
+        if (leaseUntil != 0) {
+            world.arm(leaseUntil, this);
+        }
+    }
+
+    private long leaseLeft(WorldModel world) {
+        return leaseUntil == 0 ? 0 : Math.max(1, leaseUntil - world.now());
+    }
+
+    /** Keeps the rest of the lease for a holder that begins to wait for a condition. */
+    void pauseLease(WorldModel world, ModelWait wait) {
+        leases.put(wait.order(), leaseLeft(world));
+    }
+
+    private Reply.Builder withLease(WorldModel world, Reply.Builder reply, long requestedAt) {
+        LockLease.Builder lease = LockLease.newBuilder()
+                .setWaitedNanos(world.now() - requestedAt)
+                .setLeftNanos(Math.max(0, leaseUntil - world.now()));
+        if (leaseUntil != 0 && reply.hasLock()) {
+            reply.getLockBuilder().getAcquiredBuilder().setLease(lease);
+        } else if (leaseUntil != 0) {
+            reply.getConditionBuilder().getWokenBuilder().setLease(lease);
+        }
+        return reply;
+    }
+
     /** Returns the reply to a waiter, which has the revision of the grant. */
-    private static Reply.Builder afterAWait(Reply was) {
+    private Reply.Builder afterAWait(Reply was) {
         long ticket = was.getLock().getAcquired().getTicket();
         return acquired(was.getRevision(), 1, ticket > 0 && ticket < was.getRevision() ? ticket : 0);
     }
 
-    private static Reply.Builder acquired(long token, int holds, long ticket) {
+    private Reply.Builder acquired(long token, int holds, long ticket) {
         return Reply.newBuilder()
                 .setLock(LockReply.newBuilder()
                         .setAcquired(LockAcquired.newBuilder()
                                 .setToken(token)
                                 .setHoldCount(holds)
-                                .setTicket(ticket)));
+                                .setLock(idInGrants())
+.setTicket(ticket)));
     }
 
     private static Reply.Builder woken(long token, Comeback back) {
@@ -266,6 +346,7 @@ final class LockModel extends ObjectModel {
             world.drop(holder, id);
         }
         token = 0;
+        lease(world, 0);
         world.released(id);
     }
 
@@ -320,8 +401,9 @@ final class LockModel extends ObjectModel {
         world.unpark(first);
         LockOwner party = new LockOwner(first.session(), first.tag());
         Comeback back = comebacks.remove(first);
+        lease(world, leases.remove(first.order()));
         if (back == null) {
-            grant(world, Invariant.NO_LOST_WAKE_UP, party, first.sequence(), 1, 0, LockModel::afterAWait);
+            grant(world, Invariant.NO_LOST_WAKE_UP, party, first.sequence(), 1, 0, was -> withLease(world, afterAWait(was), first.since()));
         } else {
             grant(
                     world,
@@ -330,7 +412,7 @@ final class LockModel extends ObjectModel {
                     first.sequence(),
                     back.holds(),
                     isNotified(back) ? back.condition() : 0,
-                    was -> woken(was.getRevision(), back));
+                    was -> withLease(world, woken(was.getRevision(), back), first.since()));
         }
     }
 
@@ -365,8 +447,12 @@ final class LockModel extends ObjectModel {
 
     @Override
     public void onTimer(WorldModel world) {
-        closedUntil = 0;
-        passOn(world);
+        if (leaseUntil != 0) {
+            sessionEnds(world, holder, true);
+        } else {
+            closedUntil = 0;
+            passOn(world);
+        }
     }
 
     @Override
@@ -397,6 +483,7 @@ final class LockModel extends ObjectModel {
                 row);
         boolean isRight = row.getToken() == token
                 && row.getClosedUntil() == closedUntil
+                && row.getLeaseUntil() == leaseUntil
                 && (token == 0 || (row.getSession() == holder && row.getTag() == tag && row.getHolds() == holds));
         unless(isRight, Invariant.SEMANTICS, "lock %s: %s", id, row);
         WaitQueueRows.check(view, this, row.getWaiters(), world);
@@ -412,8 +499,7 @@ final class LockModel extends ObjectModel {
         return Query.newBuilder().setInspect(InspectQuery.newBuilder().setObject(id));
     }
 
-    @Override
-    public void checkAnswer(Query query, Answer answer, WorldModel world) {
+    LockInspection.Builder inspection(WorldModel world) {
         LockInspection.Builder right = LockInspection.newBuilder().setWaiters(WaitQueueRows.inspection(this, world));
         if (token != 0) {
             right.setHeld(true).setToken(token).setHoldCount(holds).setHeldNanos(world.now() - since);
@@ -424,6 +510,12 @@ final class LockModel extends ObjectModel {
         if (closedUntil != 0) {
             right.setClosedNanos(closedUntil - world.now());
         }
+        return leaseUntil == 0 ? right : right.setLeaseNanos(leaseLeft(world));
+    }
+
+    @Override
+    public void checkAnswer(Query query, Answer answer, WorldModel world) {
+        LockInspection.Builder right = inspection(world);
         unless(
                 answer.getInspection().getLock().equals(right.build()),
                 Invariant.SEMANTICS,

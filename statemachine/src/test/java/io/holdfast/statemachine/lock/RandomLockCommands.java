@@ -5,7 +5,6 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
-import java.util.List;
 
 /** Random commands to a Lock or an RLock. */
 final class RandomLockCommands {
@@ -27,16 +26,29 @@ final class RandomLockCommands {
 
     /** Returns a command of the holder: a release, or an acquire of another lock. */
     static Command.Builder holding(SeededRandom random, LockModel lock, WorldModel world) {
-        List<Long> locks = world.objects().stream()
-                .filter(LockModel.class::isInstance)
-                .map(object -> object.id)
-                .toList();
+        ObjectId id = new ObjectId(lock.id);
+        if (random.oneIn(12)) {
+            return lock.addressed(LockDsl.extendAs(lock.tag(), id, random.below(40), world.anyToken(random, lock.id)));
+        }
         return random.oneIn(2)
-                ? LockDsl.releaseAs(lock.tag(), new ObjectId(lock.id), 0)
-                : LockDsl.acquireAs(lock.tag(), new ObjectId(random.pick(locks)));
+                ? lock.addressed(LockDsl.releaseAs(lock.tag(), id, 0))
+                : random.pick(DeadlockModel.locks(world).toList()).addressed(leased(random, LockDsl.acquireAs(lock.tag(), id)));
+    }
+
+    private static Command.Builder leased(SeededRandom random, Command.Builder command) {
+        if (command.getLock().hasAcquire() && random.oneIn(5)) {
+            command.getLockBuilder().getAcquireBuilder().setLeaseNanos(random.between(1, 60));
+        }
+        return command;
     }
 
     static Command.Builder any(SeededRandom random, long object, long session, WorldModel world) {
+        return random.oneIn(30)
+                ? LockDsl.extendAs(tag(random), new ObjectId(object), random.below(40), 0)
+                : leased(random, withoutLease(random, object, session, world));
+    }
+
+    private static Command.Builder withoutLease(SeededRandom random, long object, long session, WorldModel world) {
         ObjectId lock = new ObjectId(object);
         long tag = tag(random);
         return switch (random.below(16)) {

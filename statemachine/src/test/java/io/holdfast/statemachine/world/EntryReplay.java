@@ -53,6 +53,7 @@ final class EntryReplay {
         world.serving.notePieces();
         world.serving.enter(places.beforeItems());
         world.serving.resume();
+        world.keys.itemsBegin();
         items(applied, places, after.require(Tables.META, Tables.META.key()).getItemsApplied());
         world.serving.enter(places.atEnd());
         world.ends.removeHandles();
@@ -60,6 +61,7 @@ final class EntryReplay {
         world.lives.sweep(after);
         world.serving.resume();
         world.reported.end();
+        world.keys.entryEnds(after);
         world.serving.check(after, places.hasWorkForAll());
         checkCounts(applied);
     }

@@ -51,6 +51,9 @@ final class KindGenerators {
 
     /** Returns whether a command to an object is for objects of that kind. */
     static boolean isFor(Command command, Kind kind) {
+        if (!command.getLock().getKey().isEmpty()) {
+            return kind == Kind.KIND_LOCK_TABLE;
+        }
         return KindClasses.kind(command.getOperationCase().name()) == (kind == Kind.KIND_RLOCK ? Kind.KIND_LOCK : kind);
     }
 

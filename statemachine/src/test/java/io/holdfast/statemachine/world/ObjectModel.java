@@ -40,6 +40,11 @@ public abstract class ObjectModel {
         return name == null ? "" : name;
     }
 
+    /** Returns whether this is the lock of a key whose table was deleted. */
+    public boolean isDeleted() {
+        return false;
+    }
+
     /** Applies a command, and compares its outcome. */
     public abstract void apply(WorldModel world, Command command);
 

@@ -275,6 +275,11 @@ final class RowsCheck {
     }
 
     private void object(View view, long id) {
+        ObjectModel key = world.keys.get(id);
+        if (key != null && !key.isDeleted()) {
+            key.check(view, world);
+            return;
+        }
         ObjectModel model = world.objects.get(id);
         ObjectRow row = view.get(Tables.OBJECTS, Tables.OBJECTS.key(id));
         if (model == null) {

@@ -107,8 +107,9 @@ final class ServingModel {
     void resume() {
         TreeSet<Long> ids = new TreeSet<>(world.objects.keySet());
         ids.addAll(deleted.keySet());
+        world.keys.all().forEach(key -> ids.add(key.id));
         for (long id : ids) {
-            ObjectModel object = deleted.getOrDefault(id, world.objects.get(id));
+            ObjectModel object = deleted.getOrDefault(id, world.objectOrKey(id));
             if (object != null && (deleted.containsKey(id) || object.isUnserved(world))) {
                 resume(object);
             }
@@ -118,6 +119,9 @@ final class ServingModel {
     /** Refuses the waiters of a deleted object, in the order of their tickets. */
     void tellDeleted(ObjectModel object) {
         deleted.put(object.id, object);
+        if (progress == null && world.keys.isRefusedLater(object.id)) {
+            return;
+        }
         List<ModelWait> waits = object.queue.stream()
                 .sorted(Comparator.comparingLong(ModelWait::order))
                 .toList();
@@ -148,7 +152,11 @@ final class ServingModel {
                 checkMarked(after, object, hasWorkForAll);
             }
         }
-        deleted.values().forEach(object -> checkMarked(after, object, hasWorkForAll));
+        for (ObjectModel object : deleted.values()) {
+            if (!world.keys.isUnswept(object.id)) {
+                checkMarked(after, object, hasWorkForAll && world.keys.get(object.id) == null);
+            }
+        }
     }
 
     private static void checkMarked(View after, ObjectModel object, boolean hasWorkForAll) {

@@ -90,16 +90,16 @@ final class SessionEndModel {
                 }
                 world.touched(held);
                 if (progress != null && progress.holds(session.id, held)) {
-                    endPartly(session, world.objects.get(held), progress);
+                    endPartly(session, world.objectOrKey(held), progress);
                     return false;
                 }
                 if (progress != null
-                        && world.objects.get(held).kind == Kind.KIND_BARRIER
+                        && world.objectOrKey(held).kind == Kind.KIND_BARRIER
                         && progress.stopsBefore(session.id, held)) {
                     return false; // the end of another party has broken the barrier, and so removed this holding
                 }
                 session.holdings.remove(held);
-                world.objects.get(held).sessionEnds(world, session.id, session.ending == SessionEnded.Reason.EXPIRED);
+                world.objectOrKey(held).sessionEnds(world, session.id, session.ending == SessionEnded.Reason.EXPIRED);
             }
         }
         return true;

@@ -125,9 +125,9 @@ final class WaitModel {
         if (waiter != null && deleted != null) {
             world.serving.tellDeleted(deleted, waiter);
         } else if (waiter != null) {
-            world.objects.get(alarm.object()).timedOut(world, waiter);
+            world.objectOrKey(alarm.object()).timedOut(world, waiter);
         } else {
-            world.objects.get(alarm.object()).onTimer(world);
+            world.objectOrKey(alarm.object()).onTimer(world);
         }
     }
 }

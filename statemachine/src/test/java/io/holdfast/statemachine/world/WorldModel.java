@@ -43,6 +43,7 @@ public final class WorldModel {
     final ServingModel serving = new ServingModel(this);
     final SessionEndModel ends = new SessionEndModel(this);
     final ReturnableModel returns = new ReturnableModel(this);
+    public final KeyModels keys = new KeyModels(this);
     final TokenModel tokens = new TokenModel();
     /** Greatest id of an item of the queues whose names were deleted. */
     public long usedItemId;
@@ -71,6 +72,10 @@ public final class WorldModel {
 
     public ObjectModel object(long id) {
         return objects.get(id);
+    }
+
+    ObjectModel objectOrKey(long id) {
+        return objects.getOrDefault(id, keys.get(id));
     }
 
     /** Returns whether an object can refer to this one. */
@@ -119,7 +124,7 @@ public final class WorldModel {
 
     /** Returns the object for which the command waits. It may be deleted. */
     ObjectModel awaited(ModelWait wait) {
-        ObjectModel object = objects.get(wait.object());
+        ObjectModel object = objectOrKey(wait.object());
         return object != null ? object : serving.deleted.get(wait.object());
     }
 

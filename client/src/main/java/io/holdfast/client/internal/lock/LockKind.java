@@ -32,7 +32,9 @@ public final class LockKind implements KindDescriptor<LockInfo> {
     public LockInfo info(ObjectIdentity object, Inspection inspection) {
         LockParameters lock = inspection.getParameters().getLock();
         boolean isKey = inspection.hasLockTable();
-        RLockParameters rlock = isKey ? inspection.getParameters().getLockTable().getKeys() : inspection.getParameters().getRlock();
+        RLockParameters rlock = isKey
+                ? inspection.getParameters().getLockTable().getKeys()
+                : inspection.getParameters().getRlock();
         boolean reentrant = isKey || inspection.getParameters().hasRlock();
         LockInspection state = inspection.getLockTable().getKeysCount() > 0
                 ? inspection.getLockTable().getKeys(0).getState()

@@ -206,7 +206,8 @@ final class LockRequests {
         synchronized (open) {
             long position = sentAt.getAsLong();
             RemoteLockHandle handle = open.join(key, position, acquired);
-            LockHold held = handle != null ? handle.hold() : held(tag, acquired.getLock(), acquired.getToken(), session);
+            LockHold held =
+                    handle != null ? handle.hold() : held(tag, acquired.getLock(), acquired.getToken(), session);
             if (acquired.hasLease()) {
                 held.lease().granted(reply.getRevision(), acquired.getLease(), begun, System.nanoTime());
             }
@@ -254,14 +255,17 @@ final class LockRequests {
 
     /** Returns the command for a new lease. From now on, the hold ends no later than that lease. */
     TypedCommand<@Nullable Void> extension(LockHold held, long nanos) {
-        LockExtend.Builder extend =
-                LockExtend.newBuilder().setToken(held.token()).setOwnerTag(held.owner()).setLeaseNanos(nanos);
+        LockExtend.Builder extend = LockExtend.newBuilder()
+                .setToken(held.token())
+                .setOwnerTag(held.owner())
+                .setLeaseNanos(nanos);
         long until = held.lease().request(nanos, System.nanoTime());
         return new TypedCommand<>(
                 command(LockCommand.newBuilder().setExtend(extend)),
                 reply -> null,
-                (completion, session) ->
-                        held.lease().answered(until, completion.isGrant() ? completion.reply().getRevision() : 0));
+                (completion, session) -> held.lease()
+                        .answered(
+                                until, completion.isGrant() ? completion.reply().getRevision() : 0));
     }
 
     void unlock() {

@@ -30,7 +30,9 @@ public final class LockTableKind implements KindDescriptor<LockTableInfo> {
                 Duration.ofNanos(parameters.getLockDelayNanos()),
                 LockKind.policy(parameters.getOnDeadlock()),
                 inspection.getLockTable().getTotal(),
-                inspection.getLockTable().getKeysList().stream().map(LockTableKind::info).toList());
+                inspection.getLockTable().getKeysList().stream()
+                        .map(LockTableKind::info)
+                        .toList());
     }
 
     private static LockTableInfo.KeyInfo info(KeyInspection key) {

@@ -80,7 +80,9 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
 
     @Override
     public boolean isHeld() {
-        return isUnreleased() && holding.isHeld() && holding.session().state() == SessionState.CONNECTED
+        return isUnreleased()
+                && holding.isHeld()
+                && holding.session().state() == SessionState.CONNECTED
                 && !requests.executor().client().keeper().isClosing(); // the cluster may have ended the session
     }
 
@@ -114,8 +116,8 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
 
     private TypedCommand<@Nullable Void> extension(long nanos) {
         if (!isUnreleased() || holding.isWaiting()) {
-            throw new IllegalMonitorStateException("Lock " + label()
-                    + " is not held: this handle was released, or its owner waits for a condition.");
+            throw new IllegalMonitorStateException(
+                    "Lock " + label() + " is not held: this handle was released, or its owner waits for a condition.");
         }
         if (holding.isLost()) {
             throw lost(holding.loss());
@@ -124,7 +126,8 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
     }
 
     private RuntimeException notExtended(RuntimeException e) {
-        boolean isLost = e instanceof IllegalMonitorStateException || (e instanceof SessionLostException && holding.isOwned());
+        boolean isLost =
+                e instanceof IllegalMonitorStateException || (e instanceof SessionLostException && holding.isOwned());
         return isLost ? lost(cause(e)) : e;
     }
 

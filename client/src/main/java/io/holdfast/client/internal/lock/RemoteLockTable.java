@@ -28,7 +28,8 @@ public final class RemoteLockTable extends RemoteObject<LockTableInfo> implement
 
     /** Opens or creates a table. */
     public static SharedLockTable open(ObjectOpener opener, RLockOptions options) {
-        Parameters.Builder parameters = Parameters.newBuilder().setLockTable(LockTableParameters.newBuilder().setKeys(LockKind.encode(options)));
+        Parameters.Builder parameters = Parameters.newBuilder()
+                .setLockTable(LockTableParameters.newBuilder().setKeys(LockKind.encode(options)));
         return new RemoteLockTable(opener.open(parameters), options, opener.executor());
     }
 
