@@ -116,12 +116,12 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     public Parameters persistentParameters(Parameters parameters) {
         return Parameters.newBuilder()
                 .setLockTable(LockTableParameters.newBuilder()
-                        .setKeys(LockSettings.persistent(ofKeys(parameters)).getRlock()))
+                        .setEachKey(LockSettings.persistent(ofKeys(parameters)).getRlock()))
                 .build();
     }
 
     private static Parameters ofKeys(Parameters table) {
-        return Parameters.newBuilder().setRlock(table.getLockTable().getKeys()).build();
+        return Parameters.newBuilder().setRlock(table.getLockTable().getEachKey()).build();
     }
 
     @Override
@@ -165,7 +165,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
 
     @Override
     protected void inspect(ReadContext context, ObjectId object, LockTableRow table, Inspection.Builder inspection) {
-        LockTableInspection.Builder state = LockTableInspection.newBuilder().setTotal(table.getKeys());
+        LockTableInspection.Builder state = LockTableInspection.newBuilder().setKeysTotal(table.getKeys());
         if (table.getKeys() > 0) { // a scan empties the buffer, and reads tombstones
             int limit = Math.min(table.getKeys(), Limits.INSPECTED_KEYS);
             for (var key : context.view().scan(KeyLocks.KEYS, KeyLocks.KEYS.key(object.value()), limit)) {
@@ -184,7 +184,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     /** Describes an existing table with only that key, if it is in use, and with the waiters of the key. */
     public static LockTableInspection inspectKey(ReadContext context, ObjectId object, String key) {
         LockTableRow table = context.view().require(LockKeys.TABLES, LockKeys.TABLES.key(object.value()));
-        LockTableInspection.Builder state = LockTableInspection.newBuilder().setTotal(table.getKeys());
+        LockTableInspection.Builder state = LockTableInspection.newBuilder().setKeysTotal(table.getKeys());
         long id = KeyLocks.idOf(context.view(), object.value(), key);
         if (id != 0) {
             ObjectId used = new ObjectId(id);

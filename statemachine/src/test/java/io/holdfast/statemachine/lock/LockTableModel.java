@@ -167,7 +167,7 @@ final class LockTableModel extends ObjectModel {
     @Override
     public void checkAnswer(Query query, Answer answer, WorldModel world) {
         String only = query.getInspect().getKey();
-        LockTableInspection.Builder right = LockTableInspection.newBuilder().setTotal(keys.size());
+        LockTableInspection.Builder right = LockTableInspection.newBuilder().setKeysTotal(keys.size());
         for (KeyModel key : keys.values()) {
             LockInspection.Builder state = key.inspection(world);
             if (only.isEmpty()) {

@@ -33,7 +33,7 @@ public final class LockKind implements KindDescriptor<LockInfo> {
         LockParameters lock = inspection.getParameters().getLock();
         boolean isKey = inspection.hasLockTable();
         RLockParameters rlock = isKey
-                ? inspection.getParameters().getLockTable().getKeys()
+                ? inspection.getParameters().getLockTable().getEachKey()
                 : inspection.getParameters().getRlock();
         boolean reentrant = isKey || inspection.getParameters().hasRlock();
         LockInspection state = inspection.getLockTable().getKeysCount() > 0

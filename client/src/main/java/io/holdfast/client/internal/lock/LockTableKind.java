@@ -24,12 +24,12 @@ public final class LockTableKind implements KindDescriptor<LockTableInfo> {
 
     @Override
     public LockTableInfo info(ObjectIdentity object, Inspection inspection) {
-        RLockParameters parameters = inspection.getParameters().getLockTable().getKeys();
+        RLockParameters parameters = inspection.getParameters().getLockTable().getEachKey();
         return new LockTableInfo(
                 object,
                 Duration.ofNanos(parameters.getLockDelayNanos()),
                 LockKind.policy(parameters.getOnDeadlock()),
-                inspection.getLockTable().getTotal(),
+                inspection.getLockTable().getKeysTotal(),
                 inspection.getLockTable().getKeysList().stream()
                         .map(LockTableKind::info)
                         .toList());

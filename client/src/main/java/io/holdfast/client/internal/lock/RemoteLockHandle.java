@@ -109,9 +109,14 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
         } catch (IllegalMonitorStateException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return requests.executorFor(holding).executeAsync(extension).exceptionally(error -> {
-            throw error instanceof RuntimeException e ? notExtended(e) : new CompletionException(error);
-        });
+        return requests.executorFor(holding).executeAsync(extension).handle((nothing, error) -> extended(error));
+    }
+
+    private @Nullable Void extended(@Nullable Throwable error) {
+        if (error == null) {
+            return null;
+        }
+        throw error instanceof RuntimeException e ? notExtended(e) : new CompletionException(error);
     }
 
     private TypedCommand<@Nullable Void> extension(long nanos) {

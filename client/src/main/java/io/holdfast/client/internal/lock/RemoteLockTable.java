@@ -29,7 +29,7 @@ public final class RemoteLockTable extends RemoteObject<LockTableInfo> implement
     /** Opens or creates a table. */
     public static SharedLockTable open(ObjectOpener opener, RLockOptions options) {
         Parameters.Builder parameters = Parameters.newBuilder()
-                .setLockTable(LockTableParameters.newBuilder().setKeys(LockKind.encode(options)));
+                .setLockTable(LockTableParameters.newBuilder().setEachKey(LockKind.encode(options)));
         return new RemoteLockTable(opener.open(parameters), options, opener.executor());
     }
 
