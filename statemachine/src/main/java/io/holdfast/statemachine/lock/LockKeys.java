@@ -56,7 +56,6 @@ final class LockKeys {
             count(context, lock, -1);
         } else {
             rows.update(Tables.LOCKS, Tables.LOCKS.key(id.value()), lock);
-            context.changed(new ObjectId(lock.getTable()));
         }
     }
 
@@ -68,7 +67,6 @@ final class LockKeys {
                         TABLES,
                         key,
                         table.toBuilder().setKeys(table.getKeys() + change).build());
-        context.changed(new ObjectId(lock.getTable()));
     }
 
     /** Removes the lock of a key whose table was deleted. Its holder may have ended since, and its timer fired. */

@@ -57,9 +57,14 @@ final class LockOwnership {
         }
     }
 
+    /** Returns the object that clients know: the lock itself, or the table of a key. */
+    static ObjectId home(ObjectId id, LockRow lock) {
+        return lock.getTable() == 0 ? id : new ObjectId(lock.getTable());
+    }
+
     /** Returns a link that names the lock. */
     static DeadlockLink.Builder link(View view, ObjectId id, LockRow lock) {
-        ObjectId object = lock.getTable() == 0 ? id : new ObjectId(lock.getTable());
+        ObjectId object = home(id, lock);
         String name = ObjectRegistry.require(view, object).getName();
         return DeadlockLink.newBuilder()
                 .setObject(object.value())
@@ -202,8 +207,9 @@ final class LockOwnership {
         }
         context.events()
                 .record(
-                        object,
+                        home(object, lock),
                         event -> event.getGrantedBuilder()
+                                .setKey(lock.getKey())
                                 .setToken(context.revision())
                                 .setSession(session.value()));
         return lock.toBuilder()
@@ -224,8 +230,9 @@ final class LockOwnership {
         if (!isFree(lock)) {
             context.events()
                     .record(
-                            object,
+                            home(object, lock),
                             event -> event.getReleasedBuilder()
+                                    .setKey(lock.getKey())
                                     .setToken(lock.getToken())
                                     .setSession(lock.getSession()));
         }

@@ -121,7 +121,9 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     }
 
     private static Parameters ofKeys(Parameters table) {
-        return Parameters.newBuilder().setRlock(table.getLockTable().getEachKey()).build();
+        return Parameters.newBuilder()
+                .setRlock(table.getLockTable().getEachKey())
+                .build();
     }
 
     @Override

@@ -33,7 +33,9 @@ final class DeadlockModel {
     }
 
     static Stream<LockModel> locks(WorldModel world) {
-        return Stream.concat(world.objects().stream(), world.keys.all().stream()).filter(lock -> lock instanceof LockModel && !lock.isDeleted()).map(LockModel.class::cast);
+        return Stream.concat(world.objects().stream(), world.keys.all().stream())
+                .filter(lock -> lock instanceof LockModel && !lock.isDeleted())
+                .map(LockModel.class::cast);
     }
 
     /** Returns whether the links are a cycle that begins with the wait of the owner for that lock. */
@@ -52,8 +54,10 @@ final class DeadlockModel {
     }
 
     private static boolean waits(WorldModel world, DeadlockLink link) {
-        return locks(world).filter(lock -> lock.isNamedBy(link)).flatMap(lock -> lock.certainWaits().stream())
-                        .anyMatch(wait -> isBy(wait, link) && world.now() - wait.since() == link.getWaitedNanos());
+        return locks(world)
+                .filter(lock -> lock.isNamedBy(link))
+                .flatMap(lock -> lock.certainWaits().stream())
+                .anyMatch(wait -> isBy(wait, link) && world.now() - wait.since() == link.getWaitedNanos());
     }
 
     private static boolean isBy(ModelWait wait, DeadlockLink link) {
@@ -62,9 +66,10 @@ final class DeadlockModel {
 
     private static boolean isHeld(WorldModel world, DeadlockLink link) {
         LockOwner holder = LockOwner.of(link.getHolder());
-        return locks(world).anyMatch(lock -> lock.isNamedBy(link)
-                && holder.equals(lock.certainHolder())
-                && WaitQueueRows.owner(holder.session(), holder.tag()).equals(link.getHolder())
-                && link.getHeldNanos() == world.now() - lock.since());
+        return locks(world)
+                .anyMatch(lock -> lock.isNamedBy(link)
+                        && holder.equals(lock.certainHolder())
+                        && WaitQueueRows.owner(holder.session(), holder.tag()).equals(link.getHolder())
+                        && link.getHeldNanos() == world.now() - lock.since());
     }
 }

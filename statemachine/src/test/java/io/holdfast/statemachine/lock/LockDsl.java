@@ -51,7 +51,8 @@ public final class LockDsl implements KindDsl {
             return acquire;
         }
         return switch (verb) {
-            case "extend" -> extendAs(tag, object, Script.nanos(rest.get(0)), rest.size() == 1 ? 0 : script.token(rest.get(1)));
+            case "extend" ->
+                extendAs(tag, object, Script.nanos(rest.get(0)), rest.size() == 1 ? 0 : script.token(rest.get(1)));
             case "acquire" ->
                 rest.isEmpty() ? acquireAs(tag, object) : acquireAs(tag, object, Script.nanos(rest.get(0)));
             case "release" -> releaseAs(tag, object, rest.isEmpty() ? 0 : script.token(rest.get(0)));
@@ -83,7 +84,7 @@ public final class LockDsl implements KindDsl {
             case ACQUIRED -> {
                 LockAcquired acquired = reply.getLock().getAcquired();
                 yield "granted " + script.tellToken(acquired.getToken()) + holds(acquired.getHoldCount())
- + (acquired.hasLease() ? lease(acquired.getLease()) : "");
+                        + (acquired.hasLease() ? lease(acquired.getLease()) : "");
             }
             case FORCED -> reply.getLock().getForced().getWasHeld() ? "forced" : "forced-free";
             case REPLY_NOT_SET -> throw new AssertionError(reply);
@@ -133,7 +134,8 @@ public final class LockDsl implements KindDsl {
     }
 
     static Command.Builder extendAs(long tag, ObjectId lock, long leaseNanos, long token) {
-        LockExtend.Builder extend = LockExtend.newBuilder().setOwnerTag(tag).setToken(token).setLeaseNanos(leaseNanos);
+        LockExtend.Builder extend =
+                LockExtend.newBuilder().setOwnerTag(tag).setToken(token).setLeaseNanos(leaseNanos);
         return of(lock, LockCommand.newBuilder().setExtend(extend));
     }
 

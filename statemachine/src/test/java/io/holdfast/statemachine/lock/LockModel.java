@@ -243,7 +243,7 @@ class LockModel extends ObjectModel {
                                 .setToken(token)
                                 .setHoldCount(holds)
                                 .setLock(idInGrants())
-.setTicket(ticket)));
+                                .setTicket(ticket)));
     }
 
     private static Reply.Builder woken(long token, Comeback back) {
@@ -403,7 +403,14 @@ class LockModel extends ObjectModel {
         Comeback back = comebacks.remove(first);
         lease(world, leases.remove(first.order()));
         if (back == null) {
-            grant(world, Invariant.NO_LOST_WAKE_UP, party, first.sequence(), 1, 0, was -> withLease(world, afterAWait(was), first.since()));
+            grant(
+                    world,
+                    Invariant.NO_LOST_WAKE_UP,
+                    party,
+                    first.sequence(),
+                    1,
+                    0,
+                    was -> withLease(world, afterAWait(was), first.since()));
         } else {
             grant(
                     world,

@@ -20,7 +20,9 @@ public final class LockTableDsl implements KindDsl {
     }
 
     static Parameters table(Parameters rlock) {
-        return Parameters.newBuilder().setLockTable(LockTableParameters.newBuilder().setEachKey(rlock.getRlock())).build();
+        return Parameters.newBuilder()
+                .setLockTable(LockTableParameters.newBuilder().setEachKey(rlock.getRlock()))
+                .build();
     }
 
     @Override

@@ -22,7 +22,9 @@ public final class LockTableGenerator implements KindGenerator {
     }
 
     static Parameters ofKeys(Parameters table) {
-        return Parameters.newBuilder().setRlock(table.getLockTable().getEachKey()).build();
+        return Parameters.newBuilder()
+                .setRlock(table.getLockTable().getEachKey())
+                .build();
     }
 
     @Override
@@ -72,9 +74,13 @@ public final class LockTableGenerator implements KindGenerator {
 
     @Override
     public void appendRare(RareOperations rare) {
-        long table = rare.open("rare/locks", "lock_table { each_key { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_WAIT } }");
+        long table = rare.open(
+                "rare/locks", "lock_table { each_key { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_WAIT } }");
         String key = "lock { object: " + table + " key: 'key' ";
-        long token = rare.done(key + "acquire { owner_tag: 1 lease_nanos: 1000000000 } }").getLock().getAcquired().getToken();
+        long token = rare.done(key + "acquire { owner_tag: 1 lease_nanos: 1000000000 } }")
+                .getLock()
+                .getAcquired()
+                .getToken();
         rare.done(key + "extend { owner_tag: 1 token: " + token + " lease_nanos: 2000000000 } }");
         long lock = rare.open("rare/leased", "rlock {}");
         rare.done("lock { object: " + lock + " acquire { lease_nanos: 1000000000 } }");

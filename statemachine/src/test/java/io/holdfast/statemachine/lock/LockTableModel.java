@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.lock;
 
 import static io.holdfast.statemachine.world.Violation.unless;
+
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeadlockLink;
@@ -119,7 +120,8 @@ final class LockTableModel extends ObjectModel {
 
     @Override
     public Command.@Nullable Builder duty(SeededRandom random, long session, WorldModel world) {
-        List<KeyModel> held = keys.values().stream().filter(key -> key.isHeldBy(session)).toList();
+        List<KeyModel> held =
+                keys.values().stream().filter(key -> key.isHeldBy(session)).toList();
         return held.isEmpty() ? null : random.pick(held).duty(random, session, world);
     }
 
@@ -131,7 +133,8 @@ final class LockTableModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        List<String> right = keys.values().stream().map(key -> key.key + "=" + key.id).toList();
+        List<String> right =
+                keys.values().stream().map(key -> key.key + "=" + key.id).toList();
         List<String> rows = view.scan(KeyLocks.KEYS, KeyLocks.KEYS.key(id), Integer.MAX_VALUE).stream()
                 .map(row -> row.key().text(1) + "=" + row.row().getLock())
                 .toList();
@@ -140,7 +143,10 @@ final class LockTableModel extends ObjectModel {
                 rows.equals(right) && counted == right.size() && locks(view) == right.size(),
                 Invariant.NOTHING_LEFT,
                 "table %s counts %s keys and has %s, not %s",
-                id, counted, rows, right);
+                id,
+                counted,
+                rows,
+                right);
         keys.values().forEach(key -> key.check(view, world));
     }
 
@@ -161,7 +167,8 @@ final class LockTableModel extends ObjectModel {
     @Override
     public Query.Builder question(SeededRandom random) {
         String key = random.oneIn(2) ? "" : LockTableGenerator.key(random);
-        return Query.newBuilder().setInspect(InspectQuery.newBuilder().setObject(id).setKey(key));
+        return Query.newBuilder()
+                .setInspect(InspectQuery.newBuilder().setObject(id).setKey(key));
     }
 
     @Override
@@ -174,13 +181,18 @@ final class LockTableModel extends ObjectModel {
                 state.getWaitersBuilder().clearFirst();
             }
             if (only.isEmpty() || only.equals(key.key)) {
-                right.addKeys(KeyInspection.newBuilder().setKey(key.key).setLock(key.id).setState(state));
+                right.addKeys(KeyInspection.newBuilder()
+                        .setKey(key.key)
+                        .setLock(key.id)
+                        .setState(state));
             }
         }
         unless(
                 answer.getInspection().getLockTable().equals(right.build()),
                 Invariant.SEMANTICS,
                 "inspection of table %s: %s, expected %s",
-                id, answer, right);
+                id,
+                answer,
+                right);
     }
 }

@@ -32,7 +32,8 @@ final class RandomLockCommands {
         }
         return random.oneIn(2)
                 ? lock.addressed(LockDsl.releaseAs(lock.tag(), id, 0))
-                : random.pick(DeadlockModel.locks(world).toList()).addressed(leased(random, LockDsl.acquireAs(lock.tag(), id)));
+                : random.pick(DeadlockModel.locks(world).toList())
+                        .addressed(leased(random, LockDsl.acquireAs(lock.tag(), id)));
     }
 
     private static Command.Builder leased(SeededRandom random, Command.Builder command) {

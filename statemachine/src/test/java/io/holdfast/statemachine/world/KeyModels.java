@@ -86,7 +86,8 @@ public final class KeyModels {
             }
         }
         Violation.unless(
-                unswept.isEmpty() || !after.scan(Tables.SWEEPS, Tables.SWEEPS.key(), 1).isEmpty(),
+                unswept.isEmpty()
+                        || !after.scan(Tables.SWEEPS, Tables.SWEEPS.key(), 1).isEmpty(),
                 Invariant.NOTHING_LEFT,
                 "no sweep removes the keys %s of deleted tables",
                 unswept);
