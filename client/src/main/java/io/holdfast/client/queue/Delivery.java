@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.queue;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -58,11 +59,27 @@ public interface Delivery<E> extends AutoCloseable {
      */
     void nack();
 
-    /** Rejects the item like {@link #nack}, without blocking. */
+    /** Rejects the item like {@link #nack()}, without blocking. */
     CompletableFuture<@Nullable Void> nackAsync();
 
     /**
-     * Rejects the item like {@link #nack} if it was neither acknowledged nor rejected. Does nothing if the session was
+     * Rejects the item like {@link #nack()}, but it returns to its place only after a delay. Other items are delivered
+     * meanwhile. An item that has reached the maximum number of deliveries is not delayed.
+     *
+     * @param delay the least time until the item can be taken; not negative
+     * @throws UnsupportedOperationException if the cluster version is below 7; the delivery stays open
+     */
+    default void nack(Duration delay) {
+        throw new UnsupportedOperationException("This delivery does not support delays.");
+    }
+
+    /** Rejects the item like {@link #nack(Duration)}, without blocking. */
+    default CompletableFuture<@Nullable Void> nackAsync(Duration delay) {
+        throw new UnsupportedOperationException("This delivery does not support delays.");
+    }
+
+    /**
+     * Rejects the item like {@link #nack()} if it was neither acknowledged nor rejected. Does nothing if the session was
      * lost.
      */
     @Override

@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  * {@code cancel} asks the cluster to end the wait and returns false, and the future is completed with the decision of
  * the cluster.
  *
+ * <p><b>Delayed items</b> come from {@link #putDelayed}, {@link #delayedBy} and {@link Delivery#nack(Duration)}. Until
+ * they are due, they use capacity and {@link #join} waits for them, but no method takes, finds or counts them, except
+ * {@link #delayedCount}. {@link #clear} and {@link #shutdownNow} drop them. They need cluster version 7.
+ *
  * <p><b>Nulls</b> cause a {@link NullPointerException}, as {@link BlockingQueue} requires. Clients in other languages
  * can put null. Such an item is returned as {@code null}. {@code poll()} then cannot distinguish it from an empty
  * queue, but {@link #poll(int, Duration)}, {@code take()}, {@code remove()} and {@code receive} can.
@@ -110,6 +114,60 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
      */
     @Override
     boolean addAll(Collection<? extends E> items);
+
+    // ---- delays -----------------------------------------------------------------------------------
+
+    /**
+     * Puts an item that joins the end of the queue after a delay. Waits for room like {@link #put}; the delay begins
+     * after that. The cluster measures it, and its clock stops while it has no leader.
+     *
+     * @param delay the least time until the item can be taken; not negative
+     * @return the ticket for {@link #cancelDelayed}, which any client can use
+     * @throws InterruptedException if the thread is interrupted before or during the wait; the item was not put
+     */
+    default long putDelayed(E item, Duration delay) throws InterruptedException {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
+
+    /** Puts an item like {@link #putDelayed}, without blocking. */
+    default CompletableFuture<Long> putDelayedAsync(E item, Duration delay) {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
+
+    /**
+     * Returns a view of this queue that delays each item that it puts, with any method, like {@link #putDelayed}.
+     *
+     * @param delay not negative
+     */
+    default SharedQueue<E> delayedBy(Duration delay) {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
+
+    /**
+     * Removes a delayed item, which then counts as processed.
+     *
+     * @param ticket the result of {@link #putDelayed} for this queue, or the id of a delivery that was rejected with a
+     *     delay
+     * @return false if the item has entered the queue, or was removed before
+     */
+    default boolean cancelDelayed(long ticket) {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
+
+    /** Removes a delayed item like {@link #cancelDelayed}, without blocking. */
+    default CompletableFuture<Boolean> cancelDelayedAsync(long ticket) {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
+
+    /** Returns the number of delayed items. */
+    default long delayedCount() {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
+
+    /** Returns the number of delayed items like {@link #delayedCount}, without blocking. */
+    default CompletableFuture<Long> delayedCountAsync() {
+        throw new UnsupportedOperationException("This queue does not support delays.");
+    }
 
     // ---- take -------------------------------------------------------------------------------------
 

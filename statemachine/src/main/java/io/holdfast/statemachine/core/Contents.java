@@ -31,7 +31,9 @@ public enum Contents {
     /** Keys of the entries of a dict that end with a session. */
     DICT_BINDINGS(75, Kind.KIND_DICT),
     /** Sessions that have such entries, under the id of the dict. */
-    DICT_HOLDERS(76, Kind.KIND_DICT);
+    DICT_HOLDERS(76, Kind.KIND_DICT),
+    /** Delayed items of a queue, and their tickets. */
+    QUEUE_DELAYED(77, Kind.KIND_QUEUE);
 
     private final int number;
     private final Kind kind;

@@ -52,7 +52,8 @@ final class UsageRules {
             Tables.NAMESPACES,
             Tables.NAMESPACE_ATTRIBUTES,
             Tables.ARRAYS,
-            Tables.ARRAY_CHUNKS);
+            Tables.ARRAY_CHUNKS,
+            Tables.QUEUE_DELAYED);
 
     private static final long OBJECT_BYTES = 256;
     private static final long ELEMENT_BYTES = 32;
@@ -132,8 +133,10 @@ final class UsageRules {
         if (row instanceof Outcome outcome) {
             return Tables.CHARGES.key(outcome.getDone().getReturnable().getObject(), OWN);
         }
-        boolean isContents =
-                table == Tables.DICT_ENTRIES || table == Tables.QUEUE_ITEMS || table == Tables.NAMESPACE_ATTRIBUTES;
+        boolean isContents = table == Tables.DICT_ENTRIES
+                || table == Tables.QUEUE_ITEMS
+                || table == Tables.QUEUE_DELAYED
+                || table == Tables.NAMESPACE_ATTRIBUTES;
         return Tables.CHARGES.key(
                 key.number(0), isContents ? CONTENTS : table == Tables.QUEUE_DELIVERIES ? DELIVERIES : OWN);
     }

@@ -126,12 +126,12 @@ final class QueueDeliveries {
         }
     }
 
-    /** Puts the items back. */
-    void giveBack(SessionId session, List<Long> orders) {
+    /** Puts the items back after a delay; 0 for none. */
+    void giveBack(SessionId session, List<Long> orders, long delayNanos) {
         queue.returnedBy(session);
         List<QueueItemRow> items = remove(session, orders);
         for (int i = 0; i < items.size(); i++) {
-            queue.putBack(orders.get(i), items.get(i));
+            queue.putBack(orders.get(i), items.get(i), delayNanos);
         }
     }
 

@@ -8,6 +8,7 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.QueueInspection.State;
 import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.QueueItems;
+import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.QueueReply;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
@@ -82,6 +83,10 @@ final class QueueEditor {
         return deliveries;
     }
 
+    QueueDelays delays() {
+        return new QueueDelays(this);
+    }
+
     QueueWaiters waits() {
         return waits;
     }
@@ -115,7 +120,7 @@ final class QueueEditor {
     // Items.
 
     boolean hasRoomFor(int values) {
-        return row.getMaxsize() == 0 || row.getSize() + values <= row.getMaxsize();
+        return row.getMaxsize() == 0 || row.getDelayed() + row.getSize() + values <= row.getMaxsize();
     }
 
     /** Adds the references of a value that the queue stores, or that a parked put command will store. */
@@ -138,6 +143,15 @@ final class QueueEditor {
 
     private void handOver(List<ObjectId> references, SessionId taker) {
         references.forEach(reference -> released.add(new Released(reference, taker)));
+    }
+
+    /** Adds the values of a put, whose references are counted already, and returns its outcome. */
+    CommandOutcome add(QueuePut put) {
+        if (put.getDelayNanos() != 0) {
+            return delays().put(put.getValuesList(), put.getDelayNanos());
+        }
+        append(put.getValuesList());
+        return CommandOutcome.acknowledged();
     }
 
     /** Adds values, whose references are counted already, at the end of the queue. */
@@ -268,13 +282,16 @@ final class QueueEditor {
         return true;
     }
 
-    /** Removes all items. Later entries remove their rows. */
+    /** Removes all items, also delayed ones. Later entries remove their rows. */
     void clear() {
-        if (row.getSize() == 0) {
+        if (row.getSize() == 0 && row.getDelayed() == 0) {
             return;
         }
-        context.sweeps().add(Contents.QUEUE, row.getContents(), itemKey(row.getHead()));
-        finish(row.getSize());
+        if (row.getSize() > 0) {
+            context.sweeps().add(Contents.QUEUE, row.getContents(), itemKey(row.getHead()));
+        }
+        finish(row.getSize() + row.getDelayed());
+        QueueDelays.abandon(context, object, row);
         row.setSize(0).setContents(context.revision());
     }
 
@@ -295,6 +312,11 @@ final class QueueEditor {
      * A dead letter that may not move stays, so that it is not lost.
      */
     void putBack(long order, QueueItemRow item) {
+        putBack(order, item, 0);
+    }
+
+    /** Puts an item back after a delay; 0 for none. */
+    void putBack(long order, QueueItemRow item, long delayNanos) {
         if (row.getState() == State.CLOSED) {
             drop(item);
         } else if (row.getMaxDeliveries() > 0
@@ -306,10 +328,17 @@ final class QueueEditor {
             }
             moveToDeadLetter(item.getValue());
             drop(item);
+        } else if (delayNanos != 0) {
+            delays().add(order, item, delayNanos);
         } else {
-            insert(order, item);
-            context.references().moved(object, item.getValue());
+            enter(order, item);
         }
+    }
+
+    /** Adds an item that the queue had in another place, whatever its maximum size. */
+    void enter(long order, QueueItemRow item) {
+        insert(order, item);
+        context.references().moved(object, item.getValue());
     }
 
     /** Checks the rights once for all items that return. */
@@ -324,7 +353,8 @@ final class QueueEditor {
         return row.getDeadLetter() == 0 || context.usage().mayMove(object, new ObjectId(row.getDeadLetter()));
     }
 
-    private void drop(QueueItemRow item) {
+    /** Finishes an item whose row is removed. */
+    void drop(QueueItemRow item) {
         releaseLater(item.getValue());
         finish(1);
     }

@@ -14,6 +14,7 @@ import io.holdfast.protocol.v1.QueueGet;
 import io.holdfast.protocol.v1.QueueInspection.State;
 import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.QueueJoin;
+import io.holdfast.protocol.v1.QueueNack;
 import io.holdfast.protocol.v1.QueueParameters;
 import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.QueueQuery;
@@ -38,6 +39,7 @@ import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.rows.QueueWaiter;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
@@ -68,12 +70,15 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
             case PUT -> put(queue, command.getPut());
             case GET -> get(queue, command.getGet());
             case ACK -> acknowledge(queue, command.getAck().getIdsList());
-            case NACK -> giveBack(queue, command.getNack().getIdsList());
+            case NACK -> giveBack(queue, command.getNack());
             case TASK_DONE -> taskDone(queue, command.getTaskDone().getCount());
             case JOIN -> join(queue, command.getJoin());
             case REMOVE -> remove(queue, command.getRemove());
             case REMOVE_ITEM ->
                 CommandOutcome.decided(queue.discard(command.getRemoveItem().getId()));
+            case CANCEL_DELAYED ->
+                CommandOutcome.decided(
+                        queue.delays().cancel(command.getCancelDelayed().getTicket()));
             case CLEAR -> clear(queue);
             case SHUTDOWN -> shutDown(queue, command.getShutdown().getImmediate());
             case OPERATION_NOT_SET -> CommandOutcome.unsupported();
@@ -88,8 +93,7 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
         int count = put.getValuesCount();
         if (queue.row.getPutters().getLength() == 0 && queue.hasRoomFor(count)) {
             put.getValuesList().forEach(queue::retain);
-            queue.append(put.getValuesList());
-            return CommandOutcome.acknowledged();
+            return queue.add(put);
         }
         Timeout timeout = new Timeout(put.hasTimeoutNanos(), put.getTimeoutNanos());
         return queue.waits().park(QueueWaiter.newBuilder().setPut(put).build(), put.getOwnerTag(), timeout);
@@ -159,12 +163,12 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
         return CommandOutcome.acknowledged();
     }
 
-    private static CommandOutcome giveBack(QueueEditor queue, List<Long> ids) {
-        CommandOutcome refusal = queue.deliveries().refusal(queue.context.session(), ids);
+    private static CommandOutcome giveBack(QueueEditor queue, QueueNack nack) {
+        CommandOutcome refusal = queue.deliveries().refusal(queue.context.session(), nack.getIdsList());
         if (refusal != null) {
             return refusal;
         }
-        queue.deliveries().giveBack(queue.context.session(), ids);
+        queue.deliveries().giveBack(queue.context.session(), nack.getIdsList(), nack.getDelayNanos());
         return CommandOutcome.acknowledged();
     }
 
@@ -244,6 +248,18 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
     @Override
     public void serveWaiters(ApplyContext context, ObjectId object) {
         QueueEditor.require(context, object).settle();
+    }
+
+    @Override
+    public void onTimer(ApplyContext context, ObjectId object) {
+        QueueEditor queue = QueueEditor.require(context, object);
+        queue.delays().admitDue();
+        queue.settle();
+    }
+
+    @Override
+    public List<Table<?>> tables() {
+        return List.of(Tables.QUEUES, QueueDelays.QUEUE_TICKETS);
     }
 
     @Override
@@ -360,6 +376,7 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
             case QUEUE -> QueueTeardown.sweepItems(context, Tables.QUEUE_ITEMS, number, from, limit);
             case QUEUE_DELIVERIES -> QueueTeardown.sweepItems(context, Tables.QUEUE_DELIVERIES, number, from, limit);
             case QUEUE_CONSUMERS -> context.sweeps().removeHolders(Tables.QUEUE_CONSUMERS, number, from, limit);
+            case QUEUE_DELAYED -> QueueDelays.sweep(context, number, from, limit);
             default -> throw new IllegalArgumentException("a queue has no " + contents);
         };
     }

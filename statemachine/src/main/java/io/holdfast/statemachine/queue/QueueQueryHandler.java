@@ -30,7 +30,8 @@ final class QueueQueryHandler {
 
     static Answer.Builder answer(ReadContext context, QueueRow queue, QueueQuery query) {
         return switch (query.getQuestionCase()) {
-            case SIZE -> answer(QueueAnswer.newBuilder().setSize(queue.getSize()));
+            case SIZE ->
+                answer(QueueAnswer.newBuilder().setSize(queue.getSize()).setDelayed(queue.getDelayed()));
             case PAGE -> page(context.view(), queue, query.getPage());
             case FIND -> find(context.view(), queue, query.getFind());
             case QUESTION_NOT_SET -> QueryRefusals.unsupported();
@@ -67,6 +68,11 @@ final class QueueQueryHandler {
                 .setJoiners(WaiterQueues.inspect(context, object, queue.getJoiners()));
         if (queue.getDeadLetters() > 0) {
             state.setDeadLetters(queue.getDeadLetters());
+        }
+        if (queue.getDelayed() > 0) {
+            long deadline =
+                    QueueDelays.first(context.view(), queue, 1).get(0).key().number(1);
+            state.setDelayed(queue.getDelayed()).setNextDueNanos(Math.max(0, deadline - context.now()));
         }
         Key consumers = Tables.QUEUE_CONSUMERS.key(object.value());
         // An unreachable queue has no consumers any more, even if later entries have not removed all their rows yet.

@@ -15,9 +15,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * References of a queue, in the order of its tables: values of parked put commands, items, deliveries. Items move in
- * the same direction, so the garbage collector misses none. An item that is put back is reported to it ({@link
- * QueueEditor#putBack}).
+ * References of a queue, in the order of its tables: values of parked put commands, items, deliveries, delayed items.
+ * Items move in the same direction, so the garbage collector misses none. An item that is put back or is due is
+ * reported to it ({@link QueueEditor#enter}).
  */
 final class QueueReferences {
     private QueueReferences() {}
@@ -42,9 +42,15 @@ final class QueueReferences {
                     view, Tables.QUEUE_ITEMS, items, from, limit, row -> ValueRules.references(row.getValue()));
             return page.orThen(Tables.QUEUE_DELIVERIES.key(queue.getDeliveries()));
         }
+        Key delayed = Tables.QUEUE_DELAYED.key(queue.getContents());
+        if (from.startsWith(Tables.QUEUE_DELAYED.key())) {
+            return ReferencePage.of(
+                    view, Tables.QUEUE_DELAYED, delayed, from, limit, row -> ValueRules.references(row.getValue()));
+        }
         Key deliveries = Tables.QUEUE_DELIVERIES.key(queue.getDeliveries());
-        return ReferencePage.of(
+        ReferencePage page = ReferencePage.of(
                 view, Tables.QUEUE_DELIVERIES, deliveries, from, limit, row -> ValueRules.references(row.getValue()));
+        return queue.getDelayed() == 0 ? page : page.orThen(delayed);
     }
 
     private static List<ObjectId> references(WaiterRow waiter) {

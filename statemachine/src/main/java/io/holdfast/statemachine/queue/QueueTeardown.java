@@ -53,6 +53,7 @@ final class QueueTeardown {
                     .build());
         }
         end.items();
+        QueueDelays.abandon(context, object, end.queue.toBuilder());
         context.rows().delete(Tables.QUEUES, QueueEditor.key(object));
         QueueRow queue = end.queue;
         return queue.getGetters().getLength()
@@ -66,7 +67,9 @@ final class QueueTeardown {
         QueueTeardown end = new QueueTeardown(context, object);
         end.consumers();
         end.items();
-        QueueRow empty = end.queue.toBuilder()
+        QueueRow.Builder undelayed = end.queue.toBuilder();
+        QueueDelays.abandon(context, object, undelayed);
+        QueueRow empty = undelayed
                 .setContents(context.revision())
                 .setDeliveries(context.revision())
                 .clearSize()

@@ -154,8 +154,7 @@ final class QueueWaiters {
             return true;
         }
         queue.context.nextRevision();
-        queue.append(put(putter).getValuesList());
-        grant(putter, CommandOutcome.acknowledged());
+        grant(putter, queue.add(put(putter)));
         return true;
     }
 
@@ -164,6 +163,7 @@ final class QueueWaiters {
         return queue.row.getState() == State.CLOSED
                 || (queue.row.getState() == State.DRAINING
                         && queue.row.getSize() == 0
+                        && queue.row.getDelayed() == 0
                         && queue.row.getDelivered() == 0
                         && queue.row.getInTransit() == 0);
     }

@@ -193,6 +193,9 @@ public final class Tables {
     /** Bounds and size of HISTORY: {@code [] -> HistoryHeadRow}. */
     public static final Table<HistoryHeadRow> HISTORY_HEAD =
             table(72, "HISTORY_HEAD", HistoryHeadRow.parser(), ClusterVersions.WATCHES);
+    /** Delayed items of queues: {@code contents | deadline | ticket -> QueueItemRow}. */
+    public static final Table<QueueItemRow> QUEUE_DELAYED =
+            table(77, "QUEUE_DELAYED", QueueItemRow.parser(), ClusterVersions.DELAYED_ITEMS);
 
     private Tables() {}
 

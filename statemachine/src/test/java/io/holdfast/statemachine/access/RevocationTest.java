@@ -56,6 +56,21 @@ class RevocationTest {
         return script.inspect(script.object(name)).getQueue();
     }
 
+    @Test
+    void ownBoundEntries_canBeRemovedWithoutARight_andOthersStayHidden() {
+        begin();
+        run("a dict.put b/D 1 1 bound 1", "a dict.put b/D 2 2 bound 2", "b dict.put b/D 3 3 bound 1");
+        root.revoke("a", OF_B);
+        script.play("""
+                a dict.put b/D 4 4 bound 1  | a PERMISSION_DENIED
+                a dict.remove b/D 3         | a PERMISSION_DENIED
+                a dict.remove b/D 3 bound 1 | a not
+                a dict.remove b/D 1 bound 1 | a done 1
+                close a                     | -
+                b dict.remove b/D 2         | b not
+                """);
+    }
+
     // Copies of references.
 
     @ParameterizedTest

@@ -24,19 +24,28 @@ import java.util.List;
  * {@code open D dict}, {@code dict.put D k v}, {@code dict.putIfAbsent D k v}, {@code dict.remove D k [expected]},
  * {@code dict.replace D k [expected] v}, {@code dict.clear D}, {@code dict.popItem D}, {@code dict.update D {k:v,k:v}};
  * {@code ttl 5s} behind what writes. Replies: {@code done} or {@code not}, then what was there, behind the key if that
- * is reported.
+ * is reported. Also {@code open D dict sorted}, {@code dict.popFirst D}, and {@code bound tag} at the end of a write or
+ * a remove.
  */
 public final class DictDsl implements KindDsl {
     public static final Parameters PARAMETERS =
             Parameters.newBuilder().setDict(DictParameters.newBuilder()).build();
 
+    public static final Parameters SORTED = Parameters.newBuilder()
+            .setDict(DictParameters.newBuilder().setSorted(true))
+            .build();
+
     @Override
     public Parameters parameters(Script script, List<String> words) {
-        return PARAMETERS;
+        return words.contains("sorted") ? SORTED : PARAMETERS;
     }
 
     @Override
     public Command.Builder command(Script script, String verb, ObjectId object, List<String> words) {
+        int bound = words.indexOf("bound");
+        if (bound >= 0) {
+            return bound(command(script, verb, object, words.subList(0, bound)), Long.parseLong(words.get(bound + 1)));
+        }
         int option = words.indexOf("ttl");
         if (option >= 0) {
             return living(command(script, verb, object, words.subList(0, option)), Script.nanos(words.get(option + 1)));
@@ -53,6 +62,7 @@ public final class DictDsl implements KindDsl {
                         : replace(object, values.get(0), values.get(1), values.get(2));
             case "clear" -> clear(object);
             case "popItem" -> popItem(object);
+            case "popFirst" -> popFirst(object);
             case "update" -> update(object, values.get(0).getMap().getEntriesList());
             default -> throw new IllegalArgumentException(verb);
         };
@@ -116,6 +126,19 @@ public final class DictDsl implements KindDsl {
 
     public static Command.Builder popItem(ObjectId dict) {
         return of(dict, DictCommand.newBuilder().setPopItem(DictPopItem.newBuilder()));
+    }
+
+    static Command.Builder popFirst(ObjectId dict) {
+        return of(
+                dict,
+                DictCommand.newBuilder().setPopItem(DictPopItem.newBuilder().setFirst(true)));
+    }
+
+    /** Returns the same write with a binding, or the same remove for only that binding. */
+    public static Command.Builder bound(Command.Builder command, long tag) {
+        DictCommand.Builder dict = command.getDictBuilder();
+        (dict.hasRemove() ? dict.getRemoveBuilder().getIfBoundBuilder() : dict.getBindingBuilder()).setTag(tag);
+        return command;
     }
 
     public static Command.Builder update(ObjectId dict, List<MapEntry> entries) {

@@ -13,6 +13,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.RareOperations;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
@@ -42,12 +43,12 @@ public final class DictGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.DICTS);
+        return List.of(Tables.DICTS, DictBindings.DICT_HOLDERS);
     }
 
     @Override
     public Parameters parameters(SeededRandom random, WorldModel world) {
-        return DictDsl.PARAMETERS;
+        return random.oneIn(3) ? DictDsl.SORTED : DictDsl.PARAMETERS;
     }
 
     @Override
@@ -55,7 +56,14 @@ public final class DictGenerator implements KindGenerator {
         return new DictModel(id, parameters);
     }
 
-    static Value key(SeededRandom random) {
+    private static boolean isSorted(WorldModel world, ObjectId dict) {
+        return world.object(dict.value()) instanceof DictModel model && model.isSorted();
+    }
+
+    static Value key(SeededRandom random, boolean isSorted) {
+        if (isSorted && !random.oneIn(20)) {
+            return TestValues.text(random.pick(RangeModel.TEXTS));
+        }
         return random.oneIn(60) ? random.pick(BAD_KEYS) : random.pick(KEYS);
     }
 
@@ -77,9 +85,22 @@ public final class DictGenerator implements KindGenerator {
     @Override
     public Command.Builder command(SeededRandom random, long object, long session, WorldModel world) {
         ObjectId dict = new ObjectId(object);
-        Value key = key(random);
+        Value key = key(random, isSorted(world, dict));
         Command.Builder command = operation(random, dict, key, world);
+        if (random.oneIn(3) && (writes(command.getDict()) || command.getDict().hasRemove())) {
+            DictDsl.bound(command, random.below(2));
+        }
         return random.oneIn(3) && writes(command.getDict()) ? DictDsl.living(command, ttl(random)) : command;
+    }
+
+    @Override
+    public void appendRare(RareOperations rare) {
+        String dict = "dict { object: " + rare.open("rare/sorted", "dict { sorted: true }");
+        for (String key : List.of("a", "b", "c")) {
+            rare.done(dict + " binding { tag: 1 } put { key { text: '" + key + "' } value { integer: 1 } } }");
+        }
+        rare.done(dict + " remove { key { text: 'b' } if_bound { tag: 1 } } }");
+        rare.done(dict + " pop_item { first: true } }");
     }
 
     private static boolean writes(DictCommand command) {
@@ -90,11 +111,11 @@ public final class DictGenerator implements KindGenerator {
         return random.oneIn(30) ? 0 : random.oneIn(30) ? -1 : random.between(1, 60);
     }
 
-    private static List<MapEntry> entries(SeededRandom random, WorldModel world) {
+    private static List<MapEntry> entries(SeededRandom random, WorldModel world, boolean isSorted) {
         List<MapEntry> entries = new ArrayList<>();
         for (int i = random.below(4); i > 0; i--) {
             entries.add(MapEntry.newBuilder()
-                    .setKey(key(random))
+                    .setKey(key(random, isSorted))
                     .setValue(value(random, world))
                     .build());
         }
@@ -103,8 +124,9 @@ public final class DictGenerator implements KindGenerator {
 
     private static Command.Builder operation(SeededRandom random, ObjectId dict, Value key, WorldModel world) {
         return switch (random.below(30)) {
-            case 24, 25, 26 -> DictDsl.popItem(dict);
-            case 27, 28, 29 -> DictDsl.update(dict, entries(random, world));
+            case 24, 25, 26 ->
+                random.oneIn(isSorted(world, dict) ? 2 : 10) ? DictDsl.popFirst(dict) : DictDsl.popItem(dict);
+            case 27, 28, 29 -> DictDsl.update(dict, entries(random, world, isSorted(world, dict)));
             case 0 -> DictDsl.clear(dict);
             case 1, 2, 3, 4 -> DictDsl.remove(dict, key);
             case 5, 6 -> DictDsl.remove(dict, key, value(random, world));

@@ -5,6 +5,7 @@ import static io.holdfast.statemachine.world.Violation.unless;
 
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DictBinding;
 import io.holdfast.protocol.v1.DictCommand;
 import io.holdfast.protocol.v1.DictContainsKey;
 import io.holdfast.protocol.v1.DictGet;
@@ -12,6 +13,7 @@ import io.holdfast.protocol.v1.DictPage;
 import io.holdfast.protocol.v1.DictPut;
 import io.holdfast.protocol.v1.DictPutIfAbsent;
 import io.holdfast.protocol.v1.DictQuery;
+import io.holdfast.protocol.v1.DictRemove;
 import io.holdfast.protocol.v1.DictReplace;
 import io.holdfast.protocol.v1.DictReply;
 import io.holdfast.protocol.v1.DictSize;
@@ -38,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Model of a dict: a Java map in insertion order, by the texts of the keys. */
@@ -50,6 +53,13 @@ final class DictModel extends ObjectModel {
     /** References that the command removes, to be released at its end. */
     private final List<Long> left = new ArrayList<>();
 
+    private final BindingModel bindings = new BindingModel(id);
+    /** Positions in the order of insertion, by the texts of the keys. */
+    private final Map<String, Long> orders = new TreeMap<>();
+    /** Binding that the current command gives its entries; null for none. */
+    private @Nullable DictBinding binding;
+
+    private long lastOrder;
     private long contents;
 
     DictModel(long id, Parameters parameters) {
@@ -69,6 +79,7 @@ final class DictModel extends ObjectModel {
     @Override
     public void apply(WorldModel world, Command command) {
         DictCommand operation = command.getDict();
+        binding = operation.hasBinding() ? operation.getBinding() : null;
         switch (operation.getOperationCase()) {
             case PUT -> {
                 DictPut put = operation.getPut();
@@ -78,22 +89,28 @@ final class DictModel extends ObjectModel {
                 DictPutIfAbsent put = operation.getPutIfAbsent();
                 put(world, put.getKey(), put.getValue(), put.hasTtlNanos() ? put.getTtlNanos() : null, false);
             }
-            case REMOVE ->
-                remove(
-                        world,
-                        operation.getRemove().getKey(),
-                        operation.getRemove().hasExpected()
-                                ? operation.getRemove().getExpected()
-                                : null);
+            case REMOVE -> remove(world, operation.getRemove());
             case REPLACE -> replace(world, operation.getReplace());
             case CLEAR -> clear(world);
-            case POP_ITEM -> popItem(world);
+            case POP_ITEM -> popItem(world, operation.getPopItem().getFirst());
             case UPDATE -> update(world, operation.getUpdate());
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
         }
     }
 
-    private static boolean isRefused(WorldModel world, Value key, @Nullable Value value, @Nullable Long ttl) {
+    boolean isSorted() {
+        return parameters.getDict().getSorted();
+    }
+
+    private boolean hasWrongType(Value key) {
+        return isSorted() && !key.hasText() && !CanonicalText.isBadKey(key);
+    }
+
+    private boolean isRefused(WorldModel world, Value key, @Nullable Value value, @Nullable Long ttl) {
+        if (hasWrongType(key)) {
+            world.refused(RefusalCode.WRONG_TYPE);
+            return true;
+        }
         boolean noTime = ttl != null && ttl == 0;
         if (CanonicalText.isBadKey(key)
                 || noTime
@@ -154,7 +171,10 @@ final class DictModel extends ObjectModel {
                         .build());
         if (before != null) {
             left.addAll(references(before.getValue()));
+        } else {
+            orders.put(CanonicalText.text(key), ++lastOrder);
         }
+        bindings.set(world, CanonicalText.text(key), binding);
         deadlines.remove(CanonicalText.text(key));
         if (ttl != null) {
             long most = Long.MAX_VALUE - 1;
@@ -193,13 +213,34 @@ final class DictModel extends ObjectModel {
                 gone,
                 id,
                 due);
-        due.subList(0, gone).forEach(this::drop);
+        due.subList(0, gone).forEach(key -> drop(world, key));
         Long next = deadlines.values().stream().min(Comparator.naturalOrder()).orElse(null);
         arm(world, next == null ? null : Math.max(next, world.now() + 1));
         releaseContents(world);
     }
 
-    private void drop(String key) {
+    @Override
+    public void sessionEnds(WorldModel world, long session, boolean expired) {
+        bindings.ended(session);
+        dropBound(world, session, key -> true);
+    }
+
+    @Override
+    public void sessionEndsPartly(WorldModel world, long session, Predicate<Long> isBack) {
+        dropBound(world, session, key -> !world.remains(Tables.DICT_ORDER.key(contents, orders.get(key))));
+    }
+
+    private void dropBound(WorldModel world, long session, Predicate<String> isGone) {
+        entries.keySet().stream()
+                .filter(key -> bindings.endsWith(key, session))
+                .takeWhile(isGone)
+                .toList()
+                .forEach(key -> drop(world, key));
+        releaseContents(world);
+    }
+
+    private void drop(WorldModel world, String key) {
+        bindings.set(world, key, null);
         left.addAll(references(entries.remove(key).getValue()));
         deadlines.remove(key);
     }
@@ -209,28 +250,39 @@ final class DictModel extends ObjectModel {
         left.clear();
     }
 
-    private void remove(WorldModel world, Value key, @Nullable Value expected) {
+    private void remove(WorldModel world, DictRemove command) {
+        Value key = command.getKey();
+        Value expected = command.hasExpected() ? command.getExpected() : null;
         if (isRefused(world, key, null, null)) {
             return;
         }
-        MapEntry before = entries.get(CanonicalText.text(key));
+        boolean isHidden =
+                command.hasIfBound() && !bindings.has(CanonicalText.text(key), world.session(), command.getIfBound());
+        MapEntry before = isHidden ? null : entries.get(CanonicalText.text(key));
         boolean done = before != null
                 && (expected == null || CanonicalText.text(expected).equals(CanonicalText.text(before.getValue())));
         if (done) {
-            drop(CanonicalText.text(key));
+            drop(world, CanonicalText.text(key));
         }
         releaseContents(world);
         tell(world, before, done);
     }
 
-    private void popItem(WorldModel world) {
+    private void popItem(WorldModel world, boolean isFirst) {
+        if (isFirst && !isSorted()) {
+            world.refused(RefusalCode.OBJECT_MISMATCH);
+            return;
+        }
         if (entries.isEmpty()) {
             tell(world, null, false);
             return;
         }
-        String last = List.copyOf(entries.keySet()).get(entries.size() - 1);
-        MapEntry entry = entries.get(last);
-        drop(last);
+        List<MapEntry> all = new ArrayList<>(entries.values());
+        if (isSorted()) {
+            all.sort(RangeModel.BY_KEY);
+        }
+        MapEntry entry = all.get(isFirst ? 0 : all.size() - 1);
+        drop(world, CanonicalText.text(entry.getKey()));
         releaseContents(world);
         world.done(Reply.newBuilder()
                 .setDict(DictReply.newBuilder()
@@ -286,6 +338,7 @@ final class DictModel extends ObjectModel {
 
     @Override
     public void destroy(WorldModel world) {
+        bindings.destroy(world);
         abandon(world);
     }
 
@@ -295,6 +348,7 @@ final class DictModel extends ObjectModel {
         }
         entries.clear();
         deadlines.clear();
+        bindings.clear();
         arm(world, null);
     }
 
@@ -306,7 +360,9 @@ final class DictModel extends ObjectModel {
         for (View.Row<DictOrderRow> place :
                 view.scan(Tables.DICT_ORDER, Tables.DICT_ORDER.key(row.getContents()), Integer.MAX_VALUE)) {
             Value key = place.row().getKey();
-            byte[] bytes = io.holdfast.statemachine.values.ValueRules.keyBytes(key);
+            byte[] bytes = isSorted()
+                    ? key.getTextBytes().toByteArray()
+                    : io.holdfast.statemachine.values.ValueRules.keyBytes(key);
             stored.add(MapEntry.newBuilder()
                     .setKey(key)
                     .setValue(view.require(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(row.getContents(), bytes))
@@ -330,6 +386,7 @@ final class DictModel extends ObjectModel {
                 entries,
                 rows);
         checkDeadlines(view, row);
+        bindings.check(view, row);
     }
 
     private void checkDeadlines(View view, DictRow row) {
@@ -368,9 +425,10 @@ final class DictModel extends ObjectModel {
     @Override
     public Query.Builder question(SeededRandom random) {
         DictQuery.Builder query = DictQuery.newBuilder().setObject(id);
-        switch (random.below(4)) {
-            case 0 -> query.setGet(DictGet.newBuilder().setKey(DictGenerator.key(random)));
-            case 1 -> query.setContainsKey(DictContainsKey.newBuilder().setKey(DictGenerator.key(random)));
+        switch (random.below(isSorted() ? 10 : 5)) {
+            case 0 -> query.setGet(DictGet.newBuilder().setKey(DictGenerator.key(random, isSorted())));
+            case 1 -> query.setContainsKey(DictContainsKey.newBuilder().setKey(DictGenerator.key(random, isSorted())));
+            case 4, 5, 6, 7, 8, 9 -> query.setRange(RangeModel.question(random));
             case 2 -> query.setSize(DictSize.getDefaultInstance());
             default -> query.setPage(DictPage.newBuilder().setLimit(random.between(1, 9)));
         }
@@ -383,6 +441,13 @@ final class DictModel extends ObjectModel {
     }
 
     private boolean isRight(DictQuery query, Answer answer) {
+        if (hasWrongType(
+                        query.hasGet()
+                                ? query.getGet().getKey()
+                                : query.getContainsKey().getKey())
+                && (query.hasGet() || query.hasContainsKey())) {
+            return answer.getRefused().getCode() == RefusalCode.WRONG_TYPE;
+        }
         return switch (query.getQuestionCase()) {
             case GET -> {
                 MapEntry entry = entries.get(CanonicalText.text(query.getGet().getKey()));
@@ -409,7 +474,15 @@ final class DictModel extends ObjectModel {
                                         .toList())
                         && (answer.getDict().getEntries().getNext() == 0
                                 || entries.size() >= query.getPage().getLimit());
-            case RANGE, QUESTION_NOT_SET -> false;
+            case RANGE ->
+                isSorted()
+                        ? !answer.hasRefused()
+                                && RangeModel.isRight(
+                                        entries.values(),
+                                        query.getRange(),
+                                        answer.getDict().getEntries())
+                        : answer.getRefused().getCode() == RefusalCode.OBJECT_MISMATCH;
+            case QUESTION_NOT_SET -> false;
         };
     }
 }

@@ -5,6 +5,7 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.QueueAck;
+import io.holdfast.protocol.v1.QueueCancelDelayed;
 import io.holdfast.protocol.v1.QueueClear;
 import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.QueueGet;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * {@code open Q queue [max n] [deliveries n] [dead D]}, {@code queue.put Q v ... [within time]}, {@code queue.get Q [n]
  * [within time]}, {@code queue.receive Q [n] [within time]}, {@code queue.ack Q id,id}, {@code queue.nack Q id,id},
  * {@code queue.done Q n}, {@code queue.join Q [within time]}, {@code queue.remove Q v}, {@code queue.removeItem Q id},
- * {@code queue.clear Q}, {@code queue.shutdown Q [now]}.
+ * {@code queue.clear Q}, {@code queue.shutdown Q [now]}, {@code queue.cancel Q ticket}; {@code delay 5s} at the end of
+ * a put or nack.
  *
  * <p>Items are reported as {@code got v v}; one that was delivered as {@code id:v*times}.
  */
@@ -61,6 +63,10 @@ public final class QueueDsl implements KindDsl {
 
     @Override
     public Command.Builder command(Script script, String verb, ObjectId object, List<String> words) {
+        int delay = words.indexOf("delay");
+        if (delay >= 0) {
+            return delayed(command(script, verb, object, words.subList(0, delay)), Script.nanos(words.get(delay + 1)));
+        }
         int within = words.indexOf("within");
         Long timeout = within < 0 ? null : (Long) Script.nanos(words.get(within + 1));
         List<String> rest = within < 0 ? words : words.subList(0, within);
@@ -74,6 +80,7 @@ public final class QueueDsl implements KindDsl {
             case "join" -> join(object, timeout);
             case "remove" -> remove(object, script.value(rest.get(0)));
             case "removeItem" -> removeItem(object, first(rest));
+            case "cancel" -> cancelDelayed(object, first(rest));
             case "clear" -> clear(object);
             case "shutdown" -> shutdown(object, rest.contains("now"));
             default -> throw new IllegalArgumentException(verb);
@@ -93,6 +100,9 @@ public final class QueueDsl implements KindDsl {
     @Override
     public String reply(Script script, Reply reply) {
         QueueReply queue = reply.getQueue();
+        if (queue.hasTicket()) {
+            return "ticket " + queue.getTicket();
+        }
         if (queue.hasRemoved()) {
             return queue.getRemoved().getDone() ? "removed" : "not";
         }
@@ -165,6 +175,24 @@ public final class QueueDsl implements KindDsl {
                 queue,
                 QueueCommand.newBuilder()
                         .setRemoveItem(QueueRemoveItem.newBuilder().setId(id)));
+    }
+
+    /** Returns the same put or nack, with a delay. */
+    public static Command.Builder delayed(Command.Builder command, long nanos) {
+        QueueCommand.Builder queue = command.getQueueBuilder();
+        if (queue.hasNack()) {
+            queue.getNackBuilder().setDelayNanos(nanos);
+        } else {
+            queue.getPutBuilder().setDelayNanos(nanos);
+        }
+        return command;
+    }
+
+    public static Command.Builder cancelDelayed(ObjectId queue, long ticket) {
+        return of(
+                queue,
+                QueueCommand.newBuilder()
+                        .setCancelDelayed(QueueCancelDelayed.newBuilder().setTicket(ticket)));
     }
 
     public static Command.Builder clear(ObjectId queue) {

@@ -13,6 +13,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.RareOperations;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
@@ -126,7 +127,15 @@ public final class QueueGenerator implements KindGenerator {
         return switch (random.below(6)) {
             case 0 -> Collections.nCopies(random.between(most / 4, most), QueueDsl.join(queue, timeout(random)));
             case 1 -> List.of(many(queue), many(queue), many(queue), many(queue), QueueDsl.clear(queue));
-            case 2, 3, 4 -> getters(random, queue, most);
+            case 2, 3 -> getters(random, queue, most);
+            case 4 ->
+                random.oneIn(2)
+                        ? getters(random, queue, most)
+                        : Collections.nCopies(
+                                4,
+                                QueueDsl.delayed(
+                                        QueueDsl.put(queue, Collections.nCopies(12, TestValues.integer(1)), 50L),
+                                        delay(random)));
             default -> KindGenerator.super.crowd(random, object, most, world);
         };
     }
@@ -172,13 +181,48 @@ public final class QueueGenerator implements KindGenerator {
             case 19 -> random.oneIn(3) ? QueueDsl.clear(queue) : QueueDsl.removeItem(queue, before + random.below(10));
             case 20 -> QueueDsl.shutdown(queue, random.oneIn(3));
             case 22, 23, 24, 25, 26 -> settling(random, queue, ids(random, object, session, world));
+            case 21, 27 -> QueueDsl.cancelDelayed(queue, ticket(random, world.object(object)));
+            case 28, 29, 30, 31 ->
+                QueueDsl.delayed(QueueDsl.put(queue, values(random, world), timeout(random)), delay(random));
             default -> QueueDsl.put(queue, values(random, world), timeout(random));
         };
     }
 
     /** Returns a command that acknowledges or returns the deliveries. */
     static Command.Builder settling(SeededRandom random, ObjectId queue, List<Long> ids) {
-        return random.oneIn(2) ? QueueDsl.acknowledge(queue, ids) : QueueDsl.giveBack(queue, ids);
+        return random.oneIn(2)
+                ? QueueDsl.acknowledge(queue, ids)
+                : QueueDsl.delayed(QueueDsl.giveBack(queue, ids), random.oneIn(3) ? delay(random) : 0);
+    }
+
+    private static long delay(SeededRandom random) {
+        return random.oneIn(40) ? -1 : random.between(1, 60);
+    }
+
+    /** Returns a ticket, which is that of a delayed item in most cases. */
+    private static long ticket(SeededRandom random, @Nullable ObjectModel object) {
+        if (!(object instanceof QueueModel queue)) {
+            return 1;
+        }
+        return queue.delayed.size() == 0 || random.oneIn(4)
+                ? queue.last - random.below(5)
+                : random.pick(queue.delayed.inOrder()).ticket();
+    }
+
+    @Override
+    public void appendRare(RareOperations rare) {
+        String queue = "queue { object: " + rare.open("rare/delayed", "queue {}");
+        rare.done(queue + " put { values { integer: 1 } } }");
+        long id = rare.done(queue + " get { max: 1 deliver: true } }")
+                .getQueue()
+                .getItems()
+                .getItems(0)
+                .getId();
+        rare.done(queue + " nack { ids: " + id + " delay_nanos: 9 } }");
+        long ticket = rare.done(queue + " put { values { integer: 2 } values { integer: 3 } delay_nanos: 5 } }")
+                .getQueue()
+                .getTicket();
+        rare.done(queue + " cancel_delayed { ticket: " + ticket + " } }");
     }
 
     /** Returns ids of deliveries, which the session has in most cases, in any order. */

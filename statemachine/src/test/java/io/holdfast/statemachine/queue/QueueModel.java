@@ -56,13 +56,23 @@ final class QueueModel extends QueueState {
         switch (operation.getOperationCase()) {
             case PUT -> put(world, operation);
             case GET -> get(world, operation);
-            case ACK -> settleDeliveries(world, operation.getAck().getIdsList(), true);
-            case NACK -> settleDeliveries(world, operation.getNack().getIdsList(), false);
+            case ACK -> settleDeliveries(world, operation.getAck().getIdsList(), true, 0);
+            case NACK ->
+                settleDeliveries(
+                        world,
+                        operation.getNack().getIdsList(),
+                        false,
+                        operation.getNack().getDelayNanos());
             case TASK_DONE -> taskDone(world, operation.getTaskDone().getCount());
             case JOIN -> join(world, operation);
             case REMOVE -> remove(world, operation.getRemove().getValue());
             case REMOVE_ITEM -> {
                 boolean was = drop(items.remove(operation.getRemoveItem().getId()));
+                settle(world);
+                world.decided(was);
+            }
+            case CANCEL_DELAYED -> {
+                boolean was = drop(delayed.cancel(operation.getCancelDelayed().getTicket()));
                 settle(world);
                 world.decided(was);
             }
@@ -93,9 +103,9 @@ final class QueueModel extends QueueState {
             world.refused(RefusalCode.INVALID_ARGUMENT);
         } else if (waiting(QueueCommand.OperationCase.PUT).isEmpty() && hasRoomFor(count)) {
             hold(world, put.getValuesList());
-            append(put.getValuesList());
+            Reply.Builder reply = add(world, put);
             settle(world);
-            world.acknowledged();
+            world.done(reply);
         } else if (put.hasTimeoutNanos() && put.getTimeoutNanos() == 0) {
             world.timedOut();
         } else {
@@ -121,7 +131,7 @@ final class QueueModel extends QueueState {
         }
     }
 
-    private void settleDeliveries(WorldModel world, List<Long> ids, boolean done) {
+    private void settleDeliveries(WorldModel world, List<Long> ids, boolean done, long delay) {
         TreeMap<Long, Item> own = delivered.getOrDefault(world.session(), new TreeMap<>());
         if (ids.isEmpty()) {
             world.refused(RefusalCode.INVALID_ARGUMENT);
@@ -136,7 +146,7 @@ final class QueueModel extends QueueState {
             if (done) {
                 acknowledge(item, world.session());
             } else {
-                comesBack(world, order, item);
+                comesBack(world, order, item, delay);
             }
         }
         if (own.isEmpty()) {

@@ -41,7 +41,9 @@ final class QueueQueryModel {
     static boolean isRight(QueueModel model, Query query, Answer answer, WorldModel world) {
         QueueQuery asked = query.getQueue();
         return switch (asked.getQuestionCase()) {
-            case SIZE -> answer.getQueue().getSize() == model.items.size();
+            case SIZE ->
+                answer.getQueue().getSize() == model.items.size()
+                        && answer.getQueue().getDelayed() == model.delayed.size();
             case FIND ->
                 answer.getQueue().getFound().getId()
                                 == model.find(asked.getFind().getValue())
@@ -79,6 +81,10 @@ final class QueueQueryModel {
         model.delivered.forEach((session, own) -> right.addConsumers(QueueConsumer.newBuilder()
                 .setOwner(WaitQueueRows.owner(session, 0))
                 .setDeliveries(own.size())));
+        if (model.delayed.size() > 0) {
+            long deadline = model.delayed.inOrder().get(0).deadline();
+            right.setDelayed(model.delayed.size()).setNextDueNanos(Math.max(0, deadline - world.now()));
+        }
         return right.build();
     }
 

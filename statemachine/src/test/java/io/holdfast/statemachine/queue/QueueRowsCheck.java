@@ -70,6 +70,7 @@ final class QueueRowsCheck {
             consumers(view, model.id, out);
         }
         waiters(view, model, row, world);
+        model.delayed.check(view, row);
     }
 
     private static void waiters(View view, QueueModel model, QueueRow row, WorldModel world) {
@@ -147,6 +148,8 @@ final class QueueRowsCheck {
                 && view.scan(Tables.QUEUE_ITEMS, Tables.QUEUE_ITEMS.key(model.contents), 1)
                         .isEmpty()
                 && view.scan(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(model.deliveries), 1)
+                        .isEmpty()
+                && view.scan(Tables.QUEUE_DELAYED, Tables.QUEUE_DELAYED.key(model.contents), 1)
                         .isEmpty()
                 && view.scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(model.id), 1)
                         .isEmpty();

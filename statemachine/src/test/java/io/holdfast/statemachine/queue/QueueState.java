@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.QueueGet;
 import io.holdfast.protocol.v1.QueueInspection.State;
 import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.QueueItems;
+import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.QueueReply;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
@@ -38,6 +39,7 @@ abstract class QueueState extends ObjectModel {
 
     final TreeMap<Long, Item> items = new TreeMap<>();
     final TreeMap<Long, TreeMap<Long, Item>> delivered = new TreeMap<>();
+    final DelayModel delayed = new DelayModel(this);
     /** Commands that wait, by the order in which they parked. */
     final TreeMap<Long, QueueCommand> wanted = new TreeMap<>();
 
@@ -77,7 +79,7 @@ abstract class QueueState extends ObjectModel {
 
     boolean hasRoomFor(int count) {
         long maxsize = parameters.getQueue().getMaxsize();
-        return maxsize <= 0 || items.size() + count <= maxsize;
+        return maxsize <= 0 || items.size() + delayed.size() + count <= maxsize;
     }
 
     /** Returns the waiters with a command of that type, oldest first. */
@@ -100,13 +102,36 @@ abstract class QueueState extends ObjectModel {
         unfinished += values.size();
     }
 
+    /** Adds the values of a put, and returns its reply. */
+    Reply.Builder add(WorldModel world, QueuePut put) {
+        if (put.getDelayNanos() == 0) {
+            append(put.getValuesList());
+            return CommonReplies.acknowledged();
+        }
+        long ticket = last + 1;
+        put.getValuesList()
+                .forEach(value -> delayed.add(world, ++last, new Item(value, 0), put.getDelayNanos(), false));
+        unfinished += put.getValuesCount();
+        return Reply.newBuilder().setQueue(QueueReply.newBuilder().setTicket(ticket));
+    }
+
+    @Override
+    public void onTimer(WorldModel world) {
+        delayed.onTimer(world);
+        settle(world);
+    }
+
     void park(WorldModel world, QueueCommand command, boolean timed, long timeout) {
         wanted.put(world.park(this, 0, timed ? (Long) timeout : null).order(), command);
     }
 
     boolean isOver() {
         return state == State.CLOSED
-                || (state == State.DRAINING && items.isEmpty() && delivered.isEmpty() && inTransit == 0);
+                || (state == State.DRAINING
+                        && items.isEmpty()
+                        && delivered.isEmpty()
+                        && inTransit == 0
+                        && delayed.size() == 0);
     }
 
     Reply.Builder take(WorldModel world, long session, QueueGet get) {
@@ -177,6 +202,10 @@ abstract class QueueState extends ObjectModel {
     }
 
     void comesBack(WorldModel world, long order, Item item) {
+        comesBack(world, order, item, 0);
+    }
+
+    void comesBack(WorldModel world, long order, Item item, long delay) {
         int most = parameters.getQueue().getMaxDeliveries();
         if (state == State.CLOSED) {
             drop(item);
@@ -188,6 +217,8 @@ abstract class QueueState extends ObjectModel {
                 grave.bury(world, item.value(), left);
             }
             drop(item);
+        } else if (delay != 0) {
+            delayed.add(world, order, item, delay, true);
         } else {
             items.put(order, item);
         }
@@ -213,11 +244,13 @@ abstract class QueueState extends ObjectModel {
     }
 
     boolean dropAll(WorldModel world) {
-        boolean wasEmpty = items.isEmpty();
+        boolean wasEmpty = items.isEmpty() && delayed.size() == 0;
         if (!wasEmpty) {
             world.sweepLater(references(items));
-            unfinished = Math.max(0, unfinished - items.size());
+            unfinished = Math.max(0, unfinished - items.size() - delayed.size());
             items.clear();
+            world.sweepLater(delayed.references());
+            delayed.clear(world);
         }
         return wasEmpty;
     }
@@ -319,8 +352,7 @@ abstract class QueueState extends ObjectModel {
         } else if (command.hasGet()) {
             grant(world, next, take(world, next.session(), command.getGet()));
         } else {
-            append(command.getPut().getValuesList());
-            grant(world, next, CommonReplies.acknowledged());
+            grant(world, next, add(world, command.getPut()));
         }
     }
 
@@ -407,6 +439,7 @@ abstract class QueueState extends ObjectModel {
         wanted.values()
                 .forEach(waiting -> waiting.getPut().getValuesList().forEach(value -> all.addAll(references(value))));
         delivered.values().forEach(own -> all.addAll(references(own)));
+        all.addAll(delayed.references());
         if (deadLetter() != 0) {
             all.add(deadLetter());
         }
@@ -444,6 +477,8 @@ abstract class QueueState extends ObjectModel {
                 .flatMap(own -> references(own).stream())
                 .toList();
         world.sweepLater(out);
+        world.sweepLater(delayed.references());
+        delayed.clear(world);
         delivered.keySet().forEach(session -> world.drop(session, id));
         items.clear();
         delivered.clear();

@@ -38,10 +38,10 @@ final class BugsOfQueues {
                         "the references of a waiting put are counted twice",
                         Set.of(Invariant.SEMANTICS, Invariant.NOTHING_LEFT),
                         "queue/QueueWaiters.java",
-                        "queue.append(put(putter).getValuesList());",
+                        "grant(putter, queue.add(put(putter)));",
                         """
                         put(putter).getValuesList().forEach(queue::retain);
-                        queue.append(put(putter).getValuesList());
+                        grant(putter, queue.add(put(putter)));
                         """),
                 SeededBug.of(
                         "waiters of a queue that is shut down are refused while deliveries may be returned",

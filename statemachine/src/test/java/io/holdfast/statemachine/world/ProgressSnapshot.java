@@ -5,6 +5,7 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.KeyScan;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ final class ProgressSnapshot {
     private final List<Key> handles;
     private final List<Key> deliveries;
     private final List<Key> outcomes;
+    private final List<Key> entriesAndDelays = new ArrayList<>();
     /** Key from which the end of each ending session continues. */
     private final Map<Long, Key> ends = new HashMap<>();
 
@@ -45,6 +47,8 @@ final class ProgressSnapshot {
         handles = KeyScan.keys(view, Tables.HANDLES);
         deliveries = KeyScan.keys(view, Tables.QUEUE_DELIVERIES);
         outcomes = KeyScan.keys(view, Tables.REPLIES);
+        entriesAndDelays.addAll(KeyScan.keys(view, Tables.DICT_ORDER));
+        entriesAndDelays.addAll(KeyScan.keys(view, Tables.QUEUE_DELAYED));
         view.scan(Tables.SESSION_ENDS, Tables.SESSION_ENDS.key(), Integer.MAX_VALUE)
                 .forEach(row -> ends.put(row.key().number(0), Key.of(row.row().getFrom())));
         served = KeyScan.keys(view, Tables.SERVED);
@@ -112,6 +116,11 @@ final class ProgressSnapshot {
     /** Returns whether the outcome of the command is stored. */
     boolean isKept(long session, long sequence) {
         return contains(outcomes, Tables.REPLIES.key(session, sequence));
+    }
+
+    /** Returns whether a row of DICT_ORDER or QUEUE_DELAYED exists. */
+    boolean remains(Key row) {
+        return contains(entriesAndDelays, row);
     }
 
     boolean isEnding(long session) {

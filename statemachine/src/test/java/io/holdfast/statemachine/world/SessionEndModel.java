@@ -107,7 +107,7 @@ final class SessionEndModel {
 
     private void endPartly(ModelSession session, ObjectModel held, ProgressSnapshot progress) {
         long contents = held.deliveries();
-        if (contents != 0) {
+        if (contents != 0 || held.kind == Kind.KIND_DICT) {
             held.sessionEndsPartly(world, session.id, order -> !progress.isDelivered(contents, session.id, order));
         }
     }

@@ -175,6 +175,10 @@ public final class UsageRecount {
 
     private long items(QueueRow queue) {
         return sum(
+                        Tables.QUEUE_DELAYED,
+                        queue.getContents(),
+                        item -> element(item.row().getValue()))
+                + sum(
                         Tables.QUEUE_ITEMS,
                         queue.getContents(),
                         item -> element(item.row().getValue()))

@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Returnable;
+import io.holdfast.statemachine.store.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -142,6 +143,12 @@ public final class WorldModel {
     public @Nullable Long dictSize(long object) {
         ProgressSnapshot progress = serving.progress();
         return progress == null ? null : progress.dictSize(object);
+    }
+
+    /** Returns whether a row of DICT_ORDER or QUEUE_DELAYED is left for a later part of the entry, or a later entry. */
+    public boolean remains(Key row) {
+        ProgressSnapshot progress = serving.progress();
+        return progress != null && progress.remains(row);
     }
 
     /** Returns whether the current command waits at the end of this part of the entry. */

@@ -131,9 +131,14 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
         return sizeAsLong() == 0;
     }
 
+    /** Returns the number of items that count for the bound. */
+    final long usedCapacity() {
+        return requests.executor().query(requests.count(all -> all.getSize() + all.getDelayed()));
+    }
+
     @Override
     public boolean isFull() {
-        return options.maxsize() != 0 && sizeAsLong() >= options.maxsize();
+        return options.maxsize() != 0 && usedCapacity() >= options.maxsize();
     }
 
     @Override

@@ -7,10 +7,13 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueueAck;
+import io.holdfast.protocol.v1.QueueAnswer;
+import io.holdfast.protocol.v1.QueueCancelDelayed;
 import io.holdfast.protocol.v1.QueueClear;
 import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.QueueFind;
@@ -30,22 +33,44 @@ import io.holdfast.protocol.v1.QueueShutdown;
 import io.holdfast.protocol.v1.QueueSize;
 import io.holdfast.protocol.v1.QueueTaskDone;
 import io.holdfast.protocol.v1.Value;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the commands and queries of a queue. */
-record QueueRequests(ObjectRef object, CommandExecutor executor) {
+/**
+ * Creates the commands and queries of a queue.
+ *
+ * @param delayNanos the delay of items that are put; 0 for none
+ */
+record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos) {
+
+    QueueRequests(ObjectRef object, CommandExecutor executor) {
+        this(object, executor, 0);
+    }
+
+    QueueRequests delayedBy(long nanos) {
+        return new QueueRequests(object, executor, nanos);
+    }
+
+    /** Returns a delay in nanoseconds. */
+    static long nanos(Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("The delay is negative: " + delay);
+        }
+        return Timeouts.nanos(delay);
+    }
 
     QueueRequests with(CommandExecutor other) {
-        return new QueueRequests(object, other);
+        return new QueueRequests(object, other, delayNanos);
     }
 
     /** Puts all values if there is room in time. The result is false after a timeout. */
     WaitCommand<Boolean> offer(List<Value> values, long timeoutNanos) {
         QueuePut.Builder put = QueuePut.newBuilder()
                 .addAllValues(values)
+                .setDelayNanos(delayNanos)
                 .setOwnerTag(Thread.currentThread().getId());
         return WaitCommand.of(
                 WaitPolicy.ITEM,
@@ -57,6 +82,20 @@ record QueueRequests(ObjectRef object, CommandExecutor executor) {
     /** Puts all values. The wait has no time limit. */
     WaitCommand<@Nullable Void> put(List<Value> values) {
         return offer(values, WaitCommand.UNBOUNDED).withoutResult();
+    }
+
+    /** Puts a delayed value, and returns its ticket. Even a delay of zero needs a ticket, so it becomes 1 ns. */
+    WaitCommand<Long> putDelayed(List<Value> value, Duration delay) {
+        return delayedBy(Math.max(1, nanos(delay)))
+                .offer(value, WaitCommand.UNBOUNDED)
+                .reading(0L, (reply, session) -> reply.getQueue().getTicket());
+    }
+
+    TypedCommand<Boolean> cancelDelayed(long ticket) {
+        return new TypedCommand<>(
+                command(QueueCommand.newBuilder()
+                        .setCancelDelayed(QueueCancelDelayed.newBuilder().setTicket(ticket))),
+                reply -> reply.getDecided());
     }
 
     /**
@@ -95,8 +134,12 @@ record QueueRequests(ObjectRef object, CommandExecutor executor) {
     }
 
     TypedCommand<@Nullable Void> reject(List<Long> ids) {
-        return operation(
-                QueueCommand.newBuilder().setNack(QueueNack.newBuilder().addAllIds(ids)));
+        return reject(ids, 0);
+    }
+
+    TypedCommand<@Nullable Void> reject(List<Long> ids, long nanos) {
+        return operation(QueueCommand.newBuilder()
+                .setNack(QueueNack.newBuilder().addAllIds(ids).setDelayNanos(nanos)));
     }
 
     TypedCommand<@Nullable Void> taskDone(long count) {
@@ -128,9 +171,14 @@ record QueueRequests(ObjectRef object, CommandExecutor executor) {
     }
 
     TypedQuery<Long> size() {
+        return count(QueueAnswer::getSize);
+    }
+
+    /** Reads the numbers of available and of delayed items. */
+    TypedQuery<Long> count(Function<QueueAnswer, Long> reader) {
         return new TypedQuery<>(
                 query(QueueQuery.newBuilder().setSize(QueueSize.getDefaultInstance())),
-                answer -> answer.getQueue().getSize());
+                answer -> reader.apply(answer.getQueue()));
     }
 
     <T extends @Nullable Object> TypedQuery<T> page(long after, int limit, Function<QueueItems, T> reader) {

@@ -9,6 +9,7 @@ import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.queue.Delivery;
 import io.holdfast.protocol.v1.QueueItem;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -74,6 +75,21 @@ final class RemoteDelivery<E> implements Delivery<E> {
     @Override
     public CompletableFuture<@Nullable Void> nackAsync() {
         return settleAsync(QueueRequests::reject);
+    }
+
+    @Override
+    public void nack(Duration delay) {
+        settle(rejectingAfter(delay));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> nackAsync(Duration delay) {
+        return settleAsync(rejectingAfter(delay));
+    }
+
+    private static Settling rejectingAfter(Duration delay) {
+        long nanos = QueueRequests.nanos(delay);
+        return (requests, ids) -> requests.reject(ids, nanos);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.holdfast.client.queue.Delivery;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.QueueAnswer;
 import io.holdfast.protocol.v1.QueueParameters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +34,8 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
         super(options, ContentCodec.of(codec), new QueueRequests(object, executor), new UndecodedItems(object));
     }
 
-    private RemoteQueue(RemoteQueue<E> other, CommandExecutor executor) {
-        super(other.options, other.codec, other.requests.with(executor), other.undecoded);
+    private RemoteQueue(RemoteQueue<E> other, QueueRequests requests) {
+        super(other.options, other.codec, requests, other.undecoded);
     }
 
     /** Opens or creates a queue. */
@@ -109,7 +110,44 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
     public int remainingCapacity() {
         return options.maxsize() == 0
                 ? Integer.MAX_VALUE
-                : (int) Math.max(0, Math.min(Integer.MAX_VALUE, options.maxsize() - sizeAsLong()));
+                : (int) Math.max(0, Math.min(Integer.MAX_VALUE, options.maxsize() - usedCapacity()));
+    }
+
+    // ---- delays --------------------------------------------------------------------------------------
+
+    @Override
+    public long putDelayed(E item, Duration delay) throws InterruptedException {
+        return requests.executor().await(requests.putDelayed(bulk.single(item), delay));
+    }
+
+    @Override
+    public CompletableFuture<Long> putDelayedAsync(E item, Duration delay) {
+        return requests.executor().awaitAsync(requests.putDelayed(bulk.single(item), delay));
+    }
+
+    @Override
+    public SharedQueue<E> delayedBy(Duration delay) {
+        return new RemoteQueue<>(this, requests.delayedBy(QueueRequests.nanos(delay)));
+    }
+
+    @Override
+    public boolean cancelDelayed(long ticket) {
+        return requests.executor().execute(requests.cancelDelayed(ticket));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancelDelayedAsync(long ticket) {
+        return requests.executor().executeAsync(requests.cancelDelayed(ticket));
+    }
+
+    @Override
+    public long delayedCount() {
+        return requests.executor().query(requests.count(QueueAnswer::getDelayed));
+    }
+
+    @Override
+    public CompletableFuture<Long> delayedCountAsync() {
+        return requests.executor().queryAsync(requests.count(QueueAnswer::getDelayed));
     }
 
     // ---- take ----------------------------------------------------------------------------------------
@@ -295,11 +333,11 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
 
     @Override
     public SharedQueue<E> guardedBy(LockHandle held) {
-        return new RemoteQueue<>(this, requests.executor().guardedBy(held));
+        return new RemoteQueue<>(this, requests.with(requests.executor().guardedBy(held)));
     }
 
     @Override
     public SharedQueue<E> guardedBy(Guard guard) {
-        return new RemoteQueue<>(this, requests.executor().guarded(guard));
+        return new RemoteQueue<>(this, requests.with(requests.executor().guarded(guard)));
     }
 }
