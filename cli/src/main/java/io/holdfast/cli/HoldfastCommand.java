@@ -25,6 +25,7 @@ import io.holdfast.cli.object.InspectCommand;
 import io.holdfast.cli.object.LockCommand;
 import io.holdfast.cli.object.ObjectsCommand;
 import io.holdfast.cli.object.QueueCommand;
+import io.holdfast.cli.object.RegisterCommand;
 import io.holdfast.cli.object.ReleaseCommand;
 import io.holdfast.cli.object.SetCommand;
 import io.holdfast.cli.object.WatchCommand;
@@ -94,6 +95,7 @@ import picocli.CommandLine.Model.CommandSpec;
             GetCommand.class,
             SetCommand.class,
             DeleteCommand.class,
+            RegisterCommand.class,
             LockCommand.class,
             ReleaseCommand.class,
             QueueCommand.class,

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Sends mails from a queue. A mail that fails is tried again, and moves to another queue after three attempts. */
+/** Sends mails from a queue. A mail that fails is tried again later, and given up after three attempts. */
 public final class WorkQueue {
     private WorkQueue() {}
 
@@ -35,19 +35,25 @@ public final class WorkQueue {
         }
     }
 
-    /** Works until the queue is empty. A service calls {@code receive()} instead, which waits for the next mail. */
+    /** Works until all mails are done. A service calls {@code receive()} in an endless loop instead. */
     private static void work(SharedQueue<Mail> outbox) throws InterruptedException {
-        while (true) {
-            // Closing a delivery without ack returns the mail to the queue. So does the failure of this process.
-            try (Delivery<Mail> delivery = outbox.receive(Duration.ZERO)) {
-                if (delivery == null) {
-                    return;
+        while (!outbox.join(Duration.ZERO)) {
+            // Closing an open delivery returns the mail to the queue. So does the failure of this process.
+            try (Delivery<Mail> delivery = outbox.receive(Duration.ofSeconds(1))) {
+                if (delivery != null) {
+                    attempt(delivery);
                 }
-                send(delivery.value(), delivery.deliveries());
-                delivery.ack();
-            } catch (IOException e) {
-                System.out.println("failed: " + e.getMessage());
             }
+        }
+    }
+
+    private static void attempt(Delivery<Mail> delivery) {
+        try {
+            send(delivery.value(), delivery.deliveries());
+            delivery.ack();
+        } catch (IOException e) {
+            System.out.println("failed: " + e.getMessage());
+            delivery.nack(Duration.ofMillis(50L << delivery.deliveries())); // 100 ms, then 200 ms
         }
     }
 

@@ -86,6 +86,30 @@ final class DataGates implements Gates {
                     "",
                     inStateMachine("dict/DictEditor.java", "deadlineIn(ttl)", "deadlineIn(ttl / 2)")),
             new RedGate(
+                    "old-registration-removes-new",
+                    "model",
+                    "model",
+                    "",
+                    inStateMachine(
+                            "dict/DictMachine.java",
+                            "entry.getSession() == session.value() && entry.getTag() == binding.getTag()",
+                            "entry.getSession() != 0")),
+            new RedGate(
+                    "range-includes-end",
+                    "model",
+                    "model",
+                    "",
+                    inStateMachine(
+                            "dict/SortedKeys.java",
+                            "rowKey(dict, range.getTo()))",
+                            "rowKey(dict, range.getTo()).next())")),
+            new RedGate(
+                    "delay-ends-early",
+                    "model",
+                    "model",
+                    "",
+                    inStateMachine("queue/QueueDelays.java", "deadlineIn(delayNanos)", "deadlineIn(delayNanos / 4)")),
+            new RedGate(
                     "append-misplaced",
                     "sequence",
                     "list",

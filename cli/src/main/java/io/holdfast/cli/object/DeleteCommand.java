@@ -31,7 +31,7 @@ public final class DeleteCommand extends ObjectSubcommand {
     private void deleteElement(HoldfastClient client, ObjectInfo found, String at) {
         switch (found.object().kind()) {
             case DICT -> {
-                if (!client.dict(name).keySet().remove(at)) {
+                if (!dict(client).keySet().remove(at)) {
                     throw new CommandFailedException("'" + name + "' has no key '" + at + "'");
                 }
             }

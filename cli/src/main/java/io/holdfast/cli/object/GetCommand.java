@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Reads shared data. */
@@ -32,9 +33,21 @@ public final class GetCommand extends ObjectSubcommand {
             description = "A key, an attribute or an index. Default: the whole content.")
     private @Nullable String key;
 
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Prints the entries of a sorted dict whose keys begin with this text.")
+    private @Nullable String prefix;
+
     @Override
     int run(HoldfastClient client) {
+        if (prefix != null && key != null) {
+            throw usage("KEY and --prefix both select entries; use one of them");
+        }
         ObjectInfo found = client.inspect(name);
+        if (prefix != null) {
+            return printValue(client.sortedDict(name).withPrefix(prefix).copy());
+        }
         return printValue(key == null ? whole(client, found) : element(client, found, key));
     }
 
@@ -43,7 +56,7 @@ public final class GetCommand extends ObjectSubcommand {
             case VALUE -> ((ValueInfo) found).value();
             case LATCH -> ((LatchInfo) found).count();
             case EVENT -> client.event(name).isSet();
-            case DICT -> client.dict(name).copy();
+            case DICT -> dict(client).copy();
             case NAMESPACE -> client.namespace(name).asMap();
             case LIST -> client.list(name).copy();
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
@@ -71,7 +84,7 @@ public final class GetCommand extends ObjectSubcommand {
     private @Nullable Object element(HoldfastClient client, ObjectInfo found, String at) {
         return switch (found.object().kind()) {
             case DICT ->
-                Optional.ofNullable(client.dict(name).get(at))
+                Optional.ofNullable(dict(client).get(at))
                         .orElseThrow(() -> new CommandFailedException("'" + name + "' has no key '" + at + "'"));
             case NAMESPACE -> client.namespace(name).get(at);
             case LIST -> client.list(name).get(ValueOption.index(at));

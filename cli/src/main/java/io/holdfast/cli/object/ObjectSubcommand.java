@@ -5,8 +5,10 @@ import io.holdfast.cli.common.ClusterSubcommand;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.NoSuchObjectException;
+import io.holdfast.client.errors.ObjectMismatchException;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.lock.LockInfo;
@@ -67,6 +69,19 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
         return lock.object().kind() == ObjectKind.RLOCK
                 ? client.rlock(name, new RLockOptions(lock.lockDelay(), lock.onDeadlock()))
                 : client.lock(name, new LockOptions(lock.owned(), lock.lockDelay(), lock.onDeadlock()));
+    }
+
+    /** Opens a dict, whether it is sorted or not. A new one is not sorted. */
+    final SharedDict<String, Object> dict(HoldfastClient client) {
+        try {
+            return client.dict(name);
+        } catch (ObjectMismatchException e) {
+            ObjectInfo found = client.inspect(name);
+            if (found.object().kind() != ObjectKind.DICT) {
+                throw wrongKind(found, "a dict");
+            }
+            return client.sortedDict(name);
+        }
     }
 
     final CommandFailedException wrongKind(ObjectInfo found, String needed) {

@@ -8,8 +8,14 @@ import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.queue.Delivery;
 import io.holdfast.client.queue.QueueInfo;
 import io.holdfast.client.queue.SharedQueue;
+import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +25,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "queue",
         description = "Puts, gets, shows and counts the items of a queue.",
-        subcommands = {QueueCommand.Put.class, QueueCommand.Get.class, QueueCommand.Peek.class, QueueCommand.Size.class
+        subcommands = {
+            QueueCommand.Put.class,
+            QueueCommand.Get.class,
+            QueueCommand.Peek.class,
+            QueueCommand.Size.class,
+            QueueCommand.Cancel.class
         })
 public final class QueueCommand extends CommandGroup {
     private abstract static class QueueSubcommand extends ObjectSubcommand {
@@ -38,6 +49,9 @@ public final class QueueCommand extends CommandGroup {
 
     @Command(name = "put", description = "Adds an item. Waits while the queue is full. Creates the queue if necessary.")
     static final class Put extends QueueSubcommand {
+        /** Time for the client to send a delayed put, so that a timeout of zero does not withdraw it before. */
+        private static final long LEAST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
         @Mixin
         private ValueOption values = new ValueOption();
 
@@ -50,12 +64,35 @@ public final class QueueCommand extends CommandGroup {
                 description = "Ends with 75 after this time, for example 30s. Default: no limit.")
         private Duration timeout = FOREVER;
 
+        @Option(
+                names = "--delay",
+                paramLabel = "DURATION",
+                description = "Adds the item after this time, for example 5m, and prints its ticket.")
+        private @Nullable Duration delay;
+
         @Override
         int run(HoldfastClient client) throws InterruptedException {
             Object value = values.value(item);
+            if (delay != null) {
+                return putDelayed(openOrCreate(client).putDelayedAsync(value, delay));
+            }
             return openOrCreate(client).offer(value, timeout)
                     ? print("", Map.of("name", name))
                     : timedOut("'" + name + "' is full");
+        }
+
+        private int putDelayed(CompletableFuture<Long> put) {
+            CompletableFuture.delayedExecutor(
+                            Math.max(LEAST_WAIT_NANOS, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS)
+                    .execute(() -> put.cancel(false)); // the cluster decides whether the item was put
+            try {
+                String ticket = put.join().toString();
+                return print(ticket, Map.of("name", name, "ticket", ticket));
+            } catch (CancellationException e) {
+                return timedOut("'" + name + "' is full");
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
         }
     }
 
@@ -90,6 +127,20 @@ public final class QueueCommand extends CommandGroup {
         int run(HoldfastClient client) {
             Object first = open(client, client.inspect(name)).peek();
             return first == null ? timedOut("'" + name + "' is empty") : printValue(first);
+        }
+    }
+
+    @Command(name = "cancel", description = "Removes a delayed item. Ends with 1 if it is not delayed any more.")
+    static final class Cancel extends QueueSubcommand {
+        @Parameters(index = "1", paramLabel = "TICKET", description = "The output of put --delay.")
+        private long ticket;
+
+        @Override
+        int run(HoldfastClient client) {
+            if (!open(client, client.inspect(name)).cancelDelayed(ticket)) {
+                throw new CommandFailedException("'" + name + "' has no delayed item with the ticket " + ticket);
+            }
+            return print("", Map.of("name", name));
         }
     }
 

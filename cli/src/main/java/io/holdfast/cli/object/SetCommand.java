@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes shared data. */
@@ -38,8 +39,14 @@ public final class SetCommand extends ObjectSubcommand {
             description = "The key, attribute or index, and the new value.")
     private List<String> arguments = new ArrayList<>();
 
+    @Option(names = "--sorted", description = "Creates a sorted dict, and fails if the name has another object.")
+    private boolean isSorted;
+
     @Override
     int run(HoldfastClient client) {
+        if (isSorted && arguments.size() == 1) {
+            throw usage("--sorted is for a dict; add a KEY");
+        }
         if (arguments.size() == 1) {
             setWhole(client, find(client), arguments.get(0));
         } else {
@@ -77,8 +84,11 @@ public final class SetCommand extends ObjectSubcommand {
 
     private void setElement(HoldfastClient client, Optional<ObjectInfo> found, String key, String argument) {
         Object value = values.value(argument); // first, so that a wrong value creates no dict
+        if (isSorted) {
+            client.sortedDict(name);
+        }
         switch (found.map(info -> info.object().kind()).orElse(ObjectKind.DICT)) {
-            case DICT -> client.dict(name).putAll(Map.of(key, value)); // put would have to decode the old value
+            case DICT -> dict(client).putAll(Map.of(key, value)); // put would have to decode the old value
             case NAMESPACE -> client.namespace(name).set(key, value);
             case LIST -> client.list(name).set(ValueOption.index(key), value);
             case ARRAY -> {

@@ -82,6 +82,31 @@ class ObjectCommandsTest {
     }
 
     @Test
+    void sortedDicts_registrations_andDelayedItems() {
+        play("""
+                set s/routes b/10 x --sorted | 0
+                set s/routes b/1 y           | 0
+                set s/routes a z             | 0
+                get s/routes --prefix b/     | 0 {"b/1":"y","b/10":"x"}
+                get s/routes a --prefix b/   | 2
+                delete s/routes b/10         | 0
+                set s/plain a z              | 0
+                set s/plain a z --sorted     | 1
+                get s/plain --prefix a       | 1
+                """);
+        assertThat(run("register s/routes web here", "--", "sh", "-c", "exit 7"))
+                .isEqualTo("7");
+        assertThat(run("get s/routes")).isEqualTo("0 {\"a\":\"z\",\"b/1\":\"y\"}");
+
+        client.queue("s/jobs", String.class, QueueOptions.DEFAULT.maxsize(1));
+        String ticket = run("queue put s/jobs x --delay 1h").substring("0 ".length());
+        assertThat(run("inspect s/jobs")).contains("delayed: 1");
+        assertThat(run("queue put s/jobs y --delay 1h --timeout 0s")).startsWith("75");
+        assertThat(run("queue cancel s/jobs " + ticket)).isEqualTo("0");
+        assertThat(run("queue cancel s/jobs " + ticket)).startsWith("1 ");
+    }
+
+    @Test
     void existingObjects_keepTheirKindsAndParameters() {
         client.value("k/byte", Typecode.INT8, 1L);
         client.array("k/array", Typecode.FLOAT64, List.of(1.0, 2.0));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.RestoredState;
 import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.history.Watcher;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import java.util.List;
@@ -60,6 +61,13 @@ class BoundEntryTest {
         }
         assertThat(entries).isGreaterThan(10);
         assertThat(DictText.of(script, "D")).isEmpty();
+    }
+
+    @Test
+    void endOfTheSession_isTheCauseOfTheEvent() {
+        Watcher watcher = Watcher.of(script, "D");
+        script.play("a dict.put D 'k' 1 bound 0 | a done").play("close a | -");
+        assertThat(watcher.next()).isEqualTo("D put 'k'=1; D removed 'k' by session");
     }
 
     @Test

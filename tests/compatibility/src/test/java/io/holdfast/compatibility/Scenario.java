@@ -130,6 +130,11 @@ final class Scenario {
         commands.run("inspect jobs");
         commands.run("queue get jobs");
         commands.run("queue peek jobs", 75);
+        commands.run("queue put jobs item --delay 1h");
+        commands.run("queue cancel jobs 0", 1);
+        commands.run("set routes a/1 x --sorted");
+        commands.run("get routes --prefix a/");
+        commands.run("register services web here -- {folder}/no-such-program", 127);
         commands.run("ls");
         commands.run("lock door -- {folder}/no-such-program", 127);
     }

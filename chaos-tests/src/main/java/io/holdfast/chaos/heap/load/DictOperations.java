@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** Dicts of up to 60 values of any size. */
 @SuppressWarnings("ReturnValueIgnored") // the calls are what matters
@@ -13,13 +15,33 @@ final class DictOperations {
     private static final int KEYS = 60;
     private static final int MOST_AT_ONCE = 20;
 
-    private DictOperations() {}
+    private final String kindName;
+    private final BiFunction<HoldfastClient, String, SharedDict<String, byte[]>> opener;
 
-    static KindOperations all() {
-        return whole(computing(changing(reading(new KindOperations("dict")))));
+    DictOperations(String kindName, BiFunction<HoldfastClient, String, SharedDict<String, byte[]>> opener) {
+        this.kindName = kindName;
+        this.opener = opener;
     }
 
-    private static KindOperations reading(KindOperations kind) {
+    static KindOperations all() {
+        return new DictOperations("dict", (client, name) -> client.dict(name, String.class, byte[].class)).operations();
+    }
+
+    KindOperations operations() {
+        return whole(computing(binding(changing(reading(new KindOperations(kindName))))));
+    }
+
+    private KindOperations binding(KindOperations kind) {
+        return kind.with(
+                        "boundToSession",
+                        context -> any(context).boundToSession().put(key(context), context.blob()))
+                .with(
+                        "register",
+                        context -> context.finish(any(context).registerAsync(key(context), context.blob()))
+                                .close());
+    }
+
+    private KindOperations reading(KindOperations kind) {
         return kind.with("get", context -> context.finish(any(context).getAsync(key(context))))
                 .with("getOrThrow", context -> {
                     SharedDict<String, byte[]> dict = any(context);
@@ -40,7 +62,7 @@ final class DictOperations {
                 });
     }
 
-    private static KindOperations changing(KindOperations kind) {
+    private KindOperations changing(KindOperations kind) {
         return kind.with("put", context -> {
                     context.finish(any(context).putAsync(key(context), context.blob()));
                     any(context).put(key(context), context.blob(), soon(context));
@@ -68,7 +90,7 @@ final class DictOperations {
                 .with("putAll", context -> context.finish(any(context).putAllAsync(some(context))));
     }
 
-    private static KindOperations computing(KindOperations kind) {
+    private KindOperations computing(KindOperations kind) {
         return kind.with("compute", context -> {
                     byte[] value = context.blob();
                     context.finish(any(context).computeAsync(key(context), (key, old) -> value));
@@ -91,7 +113,7 @@ final class DictOperations {
                 });
     }
 
-    private static KindOperations whole(KindOperations kind) {
+    private KindOperations whole(KindOperations kind) {
         return kind.with("copy", context -> context.finish(any(context).copyAsync()))
                 .with("entrySet", context -> walk(any(context).entrySet().iterator()))
                 .with("keySet", context -> walk(any(context).keySet().iterator()))
@@ -104,22 +126,22 @@ final class DictOperations {
         }
     }
 
-    private static SharedDict<String, byte[]> any(OperationContext context) {
-        return context.open(context.name("dict"), name -> context.client().dict(name, String.class, byte[].class));
+    private SharedDict<String, byte[]> any(OperationContext context) {
+        return context.open(context.name(kindName), name -> opener.apply(context.client(), name));
     }
 
     /**
      * Returns a dict with few readers and writers, so that its content can be replaced before another client changes
      * it.
      */
-    private static SharedDict<String, byte[]> few(OperationContext context) {
+    private SharedDict<String, byte[]> few(OperationContext context) {
         SharedDict<String, byte[]> dict =
-                context.open(context.name("few"), name -> context.client().dict(name, String.class, byte[].class));
+                context.open(context.name("few-" + kindName), name -> opener.apply(context.client(), name));
         dict.put("only", context.blob());
         return dict;
     }
 
-    private static String key(OperationContext context) {
+    static String key(OperationContext context) {
         return "key " + context.below(KEYS);
     }
 

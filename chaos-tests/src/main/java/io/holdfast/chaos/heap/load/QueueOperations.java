@@ -94,6 +94,16 @@ final class QueueOperations {
                     queue.remove();
                 })
                 .with("drainTo", context -> any(context).drainTo(new ArrayList<>(), MOST_AT_ONCE))
+                .with("putDelayed", context -> {
+                    CompletableFuture<Long> put = any(context).putDelayedAsync(context.blob(), context.patience());
+                    context.hold();
+                    put.cancel(false); // the queue may stay full
+                })
+                .with(
+                        "delayedBy",
+                        context -> any(context).delayedBy(context.patience()).offer(context.blob()))
+                .with("cancelDelayed", context -> context.finish(any(context).cancelDelayedAsync(context.below(1_000))))
+                .with("delayedCount", context -> context.finish(any(context).delayedCountAsync()))
                 .with("clear", context -> context.finish(any(context).clearAsync()));
     }
 
@@ -102,7 +112,12 @@ final class QueueOperations {
                     try (Delivery<byte[]> delivery = any(context).receive(context.patience())) {
                         if (delivery != null) {
                             delivery.value();
-                            context.finish(context.coin() ? delivery.ackAsync() : delivery.nackAsync());
+                            context.finish(
+                                    context.coin()
+                                            ? delivery.ackAsync()
+                                            : context.coin()
+                                                    ? delivery.nackAsync()
+                                                    : delivery.nackAsync(context.patience()));
                         }
                     }
                 })
