@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client;
 
+import io.holdfast.client.codec.Codec;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.inspect.ObjectEntry;
 import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.ReferenceCache;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.StaleReads;
 import io.holdfast.client.internal.command.TypedCommand;
+import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
@@ -18,7 +21,13 @@ import io.holdfast.client.internal.session.SessionStateNotifier;
 import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.LocalHostName;
 import io.holdfast.client.internal.transport.NettyChannels;
+import io.holdfast.client.internal.watch.RemoteChanges;
+import io.holdfast.client.internal.watch.Subscriptions;
+import io.holdfast.client.internal.watch.WatchSpec;
+import io.holdfast.client.internal.watch.Watches;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.watch.Baseline;
+import io.holdfast.client.watch.Changes;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeleteObject;
 import io.holdfast.protocol.v1.Inspection;
@@ -26,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +91,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
     private final Callbacks callbacks;
     private final CommandExecutor executor;
     private final DynamicCodec codec;
+    private final Watches watches;
 
     private HoldfastClient(
             SessionOptions options,
@@ -97,6 +108,12 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         this.staleReads = new StaleReads(channels, keeper);
         this.executor = new CommandExecutor(keeper, callbacks, staleReads);
         this.codec = standard.boundTo(new ReferenceCache(executor.client()::idOf, this::resolve));
+        this.watches = Watches.create(
+                executor,
+                options.clientName(),
+                Thread.currentThread().getContextClassLoader(),
+                () -> new NettyChannels("holdfast-watch-io-" + options.clientName(), options.observers(), security)
+                        .withWindow(Watches.WINDOW_BYTES));
     }
 
     /** Returns an instance for the object with this id. Asks the cluster for its kind. */
@@ -215,14 +232,67 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
      * @param prefix the prefix; empty for all names
      */
     public List<ObjectEntry> objects(String prefix) {
+        return objects(prefix, executor::query);
+    }
+
+    private static List<ObjectEntry> objects(
+            String prefix, Function<TypedQuery<Inspections.Page>, Inspections.Page> asker) {
         List<ObjectEntry> all = new ArrayList<>();
         String after = "";
         do {
-            Inspections.Page page = executor.query(Inspections.page(ObjectOpener.checked(prefix), after));
+            Inspections.Page page = asker.apply(Inspections.page(ObjectOpener.checked(prefix), after));
             all.addAll(page.objects());
             after = page.next();
         } while (!after.isEmpty());
         return all;
+    }
+
+    // ---- watches ------------------------------------------------------------------------------------
+
+    /**
+     * Returns the changes of the object with this name, of any kind, for a watch. The name need not exist, and the watch continues when it is deleted and opened again. Keys and values have the types of the standard codec. Does not block.
+     */
+    public Changes<Object, Object> changes(String name) {
+        return changes(WatchSpec.ofName(name));
+    }
+
+    /**
+     * Returns the changes of all names that begin with a prefix, like {@link #changes(String)}. A watch needs one grant that covers the whole prefix.
+     *
+     * @param prefix the prefix; empty for all names
+     */
+    public Changes<Object, Object> changesUnder(String prefix) {
+        return changes(WatchSpec.ofPrefix(prefix));
+    }
+
+    @SuppressWarnings("unchecked") // null is decoded only for values, which are declared as nullable
+    private Changes<Object, Object> changes(WatchSpec spec) {
+        Codec<Object> any = (Codec<Object>) (Codec<?>) codec;
+        return new RemoteChanges<>(executor, spec, ContentCodec.exactly(any), ContentCodec.of(any));
+    }
+
+    /**
+     * Returns the state of an object like {@link #inspect}, with the revision after which its {@link #changes(String)} continue.
+     *
+     * @throws io.holdfast.client.errors.NoSuchObjectException if the name does not exist
+     */
+    public Baseline<ObjectInfo> baseline(String name) {
+        Baseline<Inspection> read = watches.subscriptions()
+                .baseline(
+                        WatchSpec.ofName(name),
+                        () -> executor.query(Subscriptions.withRevision(Inspections.byName(name))));
+        Inspection inspection = read.state();
+        return new Baseline<>(kindOf(inspection).info(Inspections.identity(inspection), inspection), read.revision());
+    }
+
+    /** Returns the names that begin with a prefix at one point in time, with the revision after which {@link #changesUnder} continues. */
+    public Baseline<List<ObjectEntry>> baselineUnder(String prefix) {
+        return watches.subscriptions()
+                .baseline(
+                        WatchSpec.ofPrefix(prefix),
+                        () -> executor.reads()
+                                .inOneInstant(
+                                        cursor -> new Baseline<>(objects(prefix, cursor::query), cursor.revision())));
     }
 
     // ---- connection ---------------------------------------------------------------------------------
@@ -259,6 +329,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
     @Override
     public void close() {
         keeper.close();
+        watches.close();
         staleReads.close();
         channels.close();
         callbacks.close();

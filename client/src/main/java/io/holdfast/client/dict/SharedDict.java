@@ -3,6 +3,8 @@ package io.holdfast.client.dict;
 
 import io.holdfast.client.lock.Guardable;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.watch.Baseline;
+import io.holdfast.client.watch.Changes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -83,6 +85,61 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
 
     /** Returns a view of this dict for stale reads. */
     StaleDict<K, V> stale();
+
+    // ---- watches ----------------------------------------------------------------------------------
+
+    /**
+     * Returns the changes of this dict, for a watch. The watch ends when the name of the dict is deleted. Does not block.
+     *
+     * @throws IllegalStateException if the dict has no name
+     */
+    default Changes<K, V> changes() {
+        throw new UnsupportedOperationException("changes");
+    }
+
+    /**
+     * Returns the changes like {@link #changes()}, only of keys that are texts with a prefix. Changes without a key, such as {@code CLEARED}, are included.
+     *
+     * @param keyPrefix at most 512 bytes of UTF-8; empty for all keys
+     */
+    default Changes<K, V> changes(String keyPrefix) {
+        throw new UnsupportedOperationException("changes");
+    }
+
+    /** Returns a copy like {@link #copy}, with the revision after which its {@link #changes()} continue. */
+    default Baseline<Map<K, V>> baseline() {
+        throw new UnsupportedOperationException("baseline");
+    }
+
+    /** Returns a copy like {@link #baseline}, on the client's callback executor. */
+    default CompletableFuture<Baseline<Map<K, V>>> baselineAsync() {
+        throw new UnsupportedOperationException("baselineAsync");
+    }
+
+    /** Returns a new cache like {@link #cached(CacheOptions)}, with the default options. */
+    default CachedDict<K, V> cached() {
+        return cached(CacheOptions.DEFAULT);
+    }
+
+    /**
+     * Reads the whole dict, and returns a new cache that follows its changes until it is closed.
+     *
+     * @throws IllegalStateException if the dict has no name
+     * @throws io.holdfast.client.errors.ResourceExhaustedException if the dict is too large for the cache
+     */
+    default CachedDict<K, V> cached(CacheOptions options) {
+        throw new UnsupportedOperationException("cached");
+    }
+
+    /** Returns a new cache like {@link #cached()}, on the client's callback executor. */
+    default CompletableFuture<CachedDict<K, V>> cachedAsync() {
+        return cachedAsync(CacheOptions.DEFAULT);
+    }
+
+    /** Returns a new cache like {@link #cached(CacheOptions)}, on the client's callback executor. Cancelling the future closes the cache. */
+    default CompletableFuture<CachedDict<K, V>> cachedAsync(CacheOptions options) {
+        throw new UnsupportedOperationException("cachedAsync");
+    }
 
     // ---- reads ------------------------------------------------------------------------------------
 

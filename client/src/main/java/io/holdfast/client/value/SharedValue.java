@@ -4,6 +4,8 @@ package io.holdfast.client.value;
 import io.holdfast.client.lock.Guardable;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.object.StaleAnswer;
+import io.holdfast.client.watch.Baseline;
+import io.holdfast.client.watch.Changes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,25 @@ public interface SharedValue<T> extends SharedObject, Guardable<SharedValue<T>> 
      * @throws io.holdfast.client.errors.ClusterUnavailableException if no node that knows the value answers
      */
     StaleAnswer<T> getStale();
+
+    /**
+     * Returns the changes of this value, for a watch. Each write is a change of the type {@code SET}, without a key. The watch ends when the name is deleted. Does not block.
+     *
+     * @throws IllegalStateException if the value has no name
+     */
+    default Changes<Void, T> changes() {
+        throw new UnsupportedOperationException("changes");
+    }
+
+    /** Returns the current value, with the revision after which its {@link #changes} continue. */
+    default Baseline<T> baseline() {
+        throw new UnsupportedOperationException("baseline");
+    }
+
+    /** Returns the current value like {@link #baseline}, on the client's callback executor. */
+    default CompletableFuture<Baseline<T>> baselineAsync() {
+        throw new UnsupportedOperationException("baselineAsync");
+    }
 
     /** Sets the value. */
     void set(T value);

@@ -2,7 +2,9 @@
 package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.CachedDict;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.watch.WatchHandle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -28,7 +30,23 @@ final class DictOperations {
     }
 
     KindOperations operations() {
-        return whole(computing(binding(changing(reading(new KindOperations(kindName))))));
+        return watching(whole(computing(binding(changing(reading(new KindOperations(kindName)))))));
+    }
+
+    private KindOperations watching(KindOperations kind) {
+        return kind.with("baseline", context -> context.finish(any(context).baselineAsync()))
+                .with("changes", context -> {
+                    SharedDict<String, byte[]> dict = any(context);
+                    WatchHandle watch = dict.changes("key 1").listen(batch -> {});
+                    try (watch) {
+                        dict.put(key(context), context.blob());
+                    }
+                })
+                .with("cached", context -> {
+                    try (CachedDict<String, byte[]> cache = few(context).cached()) {
+                        cache.get("only");
+                    }
+                });
     }
 
     private KindOperations binding(KindOperations kind) {

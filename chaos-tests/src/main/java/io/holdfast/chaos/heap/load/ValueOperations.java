@@ -3,6 +3,7 @@ package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.client.watch.WatchHandle;
 
 /** Values. */
 final class ValueOperations {
@@ -24,6 +25,14 @@ final class ValueOperations {
                 .with("addAndGet", context -> context.finish(any(context).addAndGetAsync(-1L)))
                 .with("getAndSet", context -> context.finish(any(context).getAndSetAsync(7L)))
                 .with("update", context -> context.finish(any(context).updateAsync(old -> old / 2 + 1)))
+                .with("baseline", context -> context.finish(any(context).baselineAsync()))
+                .with("changes", context -> {
+                    SharedValue<Long> value = any(context);
+                    WatchHandle watch = value.changes().listen(batch -> {});
+                    try (watch) {
+                        value.set(3L);
+                    }
+                })
                 .with("inspect", context -> any(context).inspect());
     }
 

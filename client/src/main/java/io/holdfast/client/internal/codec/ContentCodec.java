@@ -38,6 +38,21 @@ public final class ContentCodec<T extends @Nullable Object> {
         return new ContentCodec<>(ValueCodec.of(codec));
     }
 
+    /** Returns a codec for a part that does not exist, such as the key of a value. It accepts no value. */
+    public static ContentCodec<Void> none() {
+        return new ContentCodec<>(new ValueCodec<Void>() {
+            @Override
+            public Value encode(Void value, int depth) {
+                throw new IllegalArgumentException("No value is expected here.");
+            }
+
+            @Override
+            public Void decode(Value value, int depth) {
+                throw new DecodingException("No value is expected here. The name had an object of another kind.");
+            }
+        });
+    }
+
     /** Encodes a value that is going to be stored. */
     public Value encode(T value) {
         return RoundTrip.encode(codec, value);

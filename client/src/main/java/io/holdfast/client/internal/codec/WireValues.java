@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Reference;
 import io.holdfast.protocol.v1.Value;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 
 /** Creates protobuf values in canonical form, and checks them. */
 public final class WireValues {
@@ -76,6 +77,14 @@ public final class WireValues {
                         && CanonicalForm.OF_BYTES
                                 .of(Fingerprints.without(a))
                                 .equals(CanonicalForm.OF_BYTES.of(Fingerprints.without(b))));
+    }
+
+    /** Returns a text that is the same for keys with the same content, and differs for all others. */
+    public static String identity(Value key) {
+        return CanonicalForm.OF_BYTES
+                .of(Fingerprints.without(key))
+                .toByteString()
+                .toString(StandardCharsets.ISO_8859_1);
     }
 
     /**

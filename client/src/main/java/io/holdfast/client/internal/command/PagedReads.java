@@ -28,7 +28,10 @@ public record PagedReads(CommandExecutor executor) {
         Query.Builder query = Query.newBuilder().setOpenCursor(OpenCursor.getDefaultInstance());
         Completion completion =
                 session.submit(PendingRequest.query(query), false).awaitUninterruptibly();
-        return new ReadCursor(session, completion.answer().getCursor().getCursor());
+        return new ReadCursor(
+                session,
+                completion.answer().getCursor().getCursor(),
+                completion.answer().getRevision());
     }
 
     /**

@@ -15,10 +15,17 @@ import org.jspecify.annotations.Nullable;
 public final class ReadCursor implements AutoCloseable {
     private final Session session;
     private final long number;
+    private final long revision;
 
-    ReadCursor(Session session, long number) {
+    ReadCursor(Session session, long number, long revision) {
+        this.revision = revision;
         this.session = session;
         this.number = number;
+    }
+
+    /** Returns the revision of the state. */
+    public long revision() {
+        return revision;
     }
 
     /**

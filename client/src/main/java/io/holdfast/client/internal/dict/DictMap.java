@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.dict;
 
+import io.holdfast.client.dict.CacheOptions;
+import io.holdfast.client.dict.CachedDict;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.object.ContentWalk;
+import io.holdfast.client.internal.watch.RemoteChanges;
+import io.holdfast.client.internal.watch.WatchSpec;
+import io.holdfast.client.watch.Baseline;
+import io.holdfast.client.watch.Changes;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.Map;
@@ -174,5 +180,45 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public String toString() {
         return ContentWalk.text(requests.object(), whole::text);
+    }
+
+    @Override
+    public Changes<K, V> changes() {
+        return changes("");
+    }
+
+    @Override
+    public Changes<K, V> changes(String keyPrefix) {
+        return new RemoteChanges<>(
+                executor, WatchSpec.of(requests.object()).withKeyPrefix(keyPrefix), codec.keys(), codec.values());
+    }
+
+    @Override
+    public Baseline<Map<K, V>> baseline() {
+        return whole.baseline(whole::decoded);
+    }
+
+    @Override
+    public CompletableFuture<Baseline<Map<K, V>>> baselineAsync() {
+        return executor.callbacks().supplyAsync(this::baseline);
+    }
+
+    @Override
+    public CachedDict<K, V> cached(CacheOptions options) {
+        return new RemoteCachedDict<>(whole, options, requests.bounds() == null ? null : CachedEntry::compareTextKeys);
+    }
+
+    @Override
+    public CompletableFuture<CachedDict<K, V>> cachedAsync(CacheOptions options) {
+        CompletableFuture<CachedDict<K, V>> loading = executor.callbacks().supplyAsync(() -> cached(options));
+        CompletableFuture<CachedDict<K, V>> result = new CompletableFuture<>();
+        CompletableFuture<?> unused = loading.whenComplete((cache, error) -> {
+            if (error != null) {
+                result.completeExceptionally(error);
+            } else if (!result.complete(cache)) {
+                cache.close();
+            }
+        });
+        return result;
     }
 }

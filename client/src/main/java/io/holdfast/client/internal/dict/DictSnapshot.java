@@ -5,7 +5,12 @@ import io.holdfast.client.internal.codec.DecodedKeys;
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.PagedRead;
+import io.holdfast.client.internal.command.PagedReads;
+import io.holdfast.client.internal.watch.Subscriptions;
+import io.holdfast.client.internal.watch.WatchSpec;
+import io.holdfast.client.internal.watch.Watches;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.watch.Baseline;
 import io.holdfast.protocol.v1.DictEntries;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
@@ -24,15 +29,36 @@ import org.jspecify.annotations.Nullable;
 record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, EntryCodec<K, V> codec) {
 
     PagedRead<DictEntries, Map<K, V>> copy() {
-        return reading(entries -> {
-            List<K> keys = new ArrayList<>();
-            List<V> values = new ArrayList<>();
-            entries.forEachRemaining(entry -> {
-                keys.add(codec.decodeKey(entry.getKey()));
-                values.add(codec.decodeValue(entry.getValue()));
-            });
-            return DecodedKeys.map(keys, values);
+        return reading(this::decoded);
+    }
+
+    Map<K, V> decoded(Iterator<MapEntry> entries) {
+        List<K> keys = new ArrayList<>();
+        List<V> values = new ArrayList<>();
+        entries.forEachRemaining(entry -> {
+            keys.add(codec.decodeKey(entry.getKey()));
+            values.add(codec.decodeValue(entry.getValue()));
         });
+        return DecodedKeys.map(keys, values);
+    }
+
+    /** Reads all entries with their revision, from which a watch can continue. */
+    <R> Baseline<R> baseline(Function<Iterator<MapEntry>, R> reader) {
+        PagedReads reads = executor.reads();
+        return Watches.of(executor)
+                .subscriptions()
+                .baseline(
+                        WatchSpec.of(requests.object()),
+                        () -> reads.read(new PagedRead<Baseline<DictEntries>, Baseline<R>>(
+                                Subscriptions.withRevision(requests.page(null, EntryPages.PAGE)),
+                                first -> first.state().getNext() == 0,
+                                first -> new Baseline<>(
+                                        reader.apply(
+                                                first.state().getEntriesList().iterator()),
+                                        first.revision()),
+                                cursor -> new Baseline<>(
+                                        reader.apply(new EntryPages(requests, cursor::query, EntryPages.PAGE)),
+                                        cursor.revision()))));
     }
 
     /** Returns whether any entry has the value. */

@@ -109,7 +109,8 @@ public final class Inspections {
                         .toList());
     }
 
-    private static ObjectKind kindOf(Kind kind) {
+    /** Converts a kind from its protobuf form. */
+    public static ObjectKind kindOf(Kind kind) {
         return KINDS.getOrDefault(kind, ObjectKind.UNKNOWN);
     }
 }

@@ -70,6 +70,14 @@ public record ClusterRoutes(
         return routes;
     }
 
+    /** Returns the routes that a watch tries, beginning with that to the leader. */
+    public List<Route> forWatches() {
+        return Stream.of(List.of(toLeader()), toFollowers(), forReads())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
     /** Returns the routes over which stale reads are spread. */
     public List<Route> forReads() {
         return (isIndirect() ? proven : addresses()).stream().map(Route::direct).toList();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
+import io.holdfast.client.errors.CompactedException;
 import io.holdfast.client.errors.DeadlockException;
 import io.holdfast.client.errors.NoSuchObjectException;
 import io.holdfast.client.errors.ObjectDeletedException;
@@ -18,10 +19,10 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
 /** Converts the refusals of the cluster to exceptions. */
-final class Refusals {
+public final class Refusals {
     private Refusals() {}
 
-    static RuntimeException exceptionFor(Refusal refusal) {
+    public static RuntimeException exceptionFor(Refusal refusal) {
         String detail = refusal.getDetail().isEmpty() ? refusal.getCode().name() : refusal.getDetail();
         return switch (refusal.getCode()) {
             case INVALID_ARGUMENT, TOO_LARGE -> new IllegalArgumentException(detail);
@@ -47,7 +48,8 @@ final class Refusals {
             case PERMISSION_DENIED -> new PermissionDeniedException(detail, refusal.getWaited());
             case CURSOR_LOST -> new CursorLostException();
             case SESSION_ENDED -> new SessionLostException(detail);
-            case INTERNAL, COMPACTED, REFUSAL_CODE_UNSPECIFIED, UNRECOGNIZED ->
+            case COMPACTED -> new CompactedException(detail);
+            case INTERNAL, REFUSAL_CODE_UNSPECIFIED, UNRECOGNIZED ->
                 new ServerFaultException(detail + " (refusal " + refusal.getCodeValue() + ")");
         };
     }

@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class Session {
     private final int maxQueued;
     private final Observers observers;
     private final @Nullable SessionKey lost;
+    private final AtomicReference<@Nullable ObjLongConsumer<Command>> replyObserver;
     private final Outbox outbox = new Outbox();
     private final InFlight inFlight = new InFlight();
     private final Acknowledgements received = new Acknowledgements();
@@ -42,10 +45,16 @@ public final class Session {
 
     /** Creates the first session of a client. */
     Session(LongSupplier nanoTime, int maxQueued, Observers observers) {
-        this(nanoTime, maxQueued, observers, null);
+        this(nanoTime, maxQueued, observers, null, new AtomicReference<>());
     }
 
-    private Session(LongSupplier nanoTime, int maxQueued, Observers observers, @Nullable SessionKey lost) {
+    private Session(
+            LongSupplier nanoTime,
+            int maxQueued,
+            Observers observers,
+            @Nullable SessionKey lost,
+            AtomicReference<@Nullable ObjLongConsumer<Command>> replyObserver) {
+        this.replyObserver = replyObserver;
         this.observers = observers;
         this.nanoTime = nanoTime;
         this.maxQueued = maxQueued;
@@ -55,7 +64,7 @@ public final class Session {
     /** Returns the session that replaces this lost one. It has the same limits until it is open. */
     Session next() {
         SessionKey current = key;
-        Session next = new Session(nanoTime, maxQueued, observers, current == null ? lost : current);
+        Session next = new Session(nanoTime, maxQueued, observers, current == null ? lost : current, replyObserver);
         next.limits = limits;
         List<Long> all = current == null ? lostReceived : sealReceived();
         next.lostReceived = all.subList(Math.max(0, all.size() - Limits.LOST_RECEIVED), all.size());
@@ -202,6 +211,7 @@ public final class Session {
         PendingRequest pending = inFlight.removeCommand(sequence);
         if (pending != null) {
             acknowledge(sequence, false);
+            observe(pending, outcome);
             pending.complete(outcome);
         }
     }
@@ -217,7 +227,25 @@ public final class Session {
             acknowledge(sequence, true);
             acknowledged.add(() -> pending.complete(outcome));
         }
+        observe(pending, outcome);
         pending.arrived(outcome); // now, because later outcomes of the frame complete before this one
+    }
+
+    /**
+     * Sets the one observer of this session and its successors. It gets each command that took effect, with its
+     * revision, before the caller does. It runs on the transport's thread, and must not block or throw.
+     */
+    public void observeReplies(ObjLongConsumer<Command> observer) {
+        replyObserver.set(observer);
+    }
+
+    private void observe(PendingRequest pending, Completion.CommandOutcome completion) {
+        ObjLongConsumer<Command> observer = replyObserver.get();
+        if (observer != null && completion.outcome().hasDone()) {
+            observer.accept(
+                    pending.request().getCommand(),
+                    completion.outcome().getDone().getRevision());
+        }
     }
 
     private void acknowledge(long sequence, boolean isReturnable) {

@@ -53,6 +53,7 @@ public final class NettyChannels implements Channels {
     private final HostNames names;
     private final Observers observers;
     private final ChannelSecurity security;
+    private int windowBytes;
 
     /**
      * Creates the event loop.
@@ -74,14 +75,23 @@ public final class NettyChannels implements Channels {
         this.names = new HostNames(name + "-names", resolver, System::nanoTime);
     }
 
+    /**
+     * Fixes the bytes that a node may send on a call before the client reads them; otherwise gRPC adapts them. Must be
+     * called before the first channel is opened.
+     */
+    public NettyChannels withWindow(int bytes) {
+        windowBytes = bytes;
+        return this;
+    }
+
     @Override
     public ManagedChannel open(Route route, ConnectProgress progress) {
         NodeAddress node = NodeAddress.parse(route.address());
         NodeAddress entry = NodeAddress.parse(route.entry());
         // Unresolved, so that ConnectHandler resolves the name instead of gRPC.
-        return security.configure(
-                        NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(node.host(), node.port())),
-                        node)
+        NettyChannelBuilder builder =
+                NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(node.host(), node.port()));
+        return security.configure(windowBytes == 0 ? builder : builder.flowControlWindow(windowBytes), node)
                 .eventLoopGroup(loop)
                 .channelFactory(() -> connection(entry, route.isRelayed(), progress))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)

@@ -10,12 +10,14 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.internal.watch.RemoteChanges;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.StaleAnswer;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
+import io.holdfast.client.watch.Baseline;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
@@ -74,6 +76,23 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
     public StaleAnswer<T> getStale() {
         return executor.queryStale(new TypedQuery<>(
                 getQuery().query(), answer -> decode(answer.getValue().getValue())));
+    }
+
+    @Override
+    public RemoteChanges<Void, T> changes() {
+        return RemoteChanges.of(executor, object, ContentCodec.none(), ContentCodec.exactly(codec));
+    }
+
+    @Override
+    public Baseline<T> baseline() {
+        return changes()
+                .baseline(() -> new TypedQuery<>(
+                        getQuery().query(), answer -> decode(answer.getValue().getValue())));
+    }
+
+    @Override
+    public CompletableFuture<Baseline<T>> baselineAsync() {
+        return executor.callbacks().supplyAsync(this::baseline);
     }
 
     @Override

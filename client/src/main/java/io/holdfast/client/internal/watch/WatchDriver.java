@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.client.internal.watch;
+
+import io.grpc.Status;
+import io.holdfast.client.internal.session.Refusals;
+import io.holdfast.client.internal.transport.Route;
+import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.StartWatch;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one watch connected to a node. It prefers the leader, because followers learn of a commit later, and tries the
+ * nodes in turn while calls fail or stay silent.
+ *
+ * <p>Times are counted in ticks, so a pause of this process does not count as silence of a node. The state belongs to
+ * the control thread of {@link Watches}.
+ */
+final class WatchDriver implements WatchCall.Events {
+    private static final Logger LOG = LoggerFactory.getLogger(WatchDriver.class);
+
+    /** Silence after which the watch leaves a node, which sends a message each second. */
+    private static final int SILENT_TICKS = Watches.ticksOf(3);
+
+    /** Factor for that time while the connection is busy with other watches. */
+    private static final int BUSY_FACTOR = 4;
+
+    /** Limit of the doublings of that time. They let a large message pass a slow link. */
+    private static final int MOST_DOUBLINGS = 4;
+
+    private static final int GOOD_CALL_TICKS = Watches.ticksOf(1);
+    private static final int RETURN_TICKS = Watches.ticksOf(10);
+    private static final int FORGET_SILENCE_TICKS = Watches.ticksOf(60);
+    private static final int MOST_PAUSE_TICKS = Watches.ticksOf(1);
+
+    final WatchSpec spec;
+    final WatchBuffer buffer;
+    private final Watches watches;
+    private final AtomicLong wantedProgress = new AtomicLong();
+    private @Nullable WatchCall call;
+    private @Nullable Route leader;
+    private int callTicks;
+    private int pauseTicks;
+    private int silences;
+
+    /** Index of the current route, and the number of routes before it whose nodes had too many watches. */
+    private int attempt;
+
+    private int fullNodes;
+
+    WatchDriver(Watches watches, WatchSpec spec, long after) {
+        this.watches = watches;
+        this.spec = spec;
+        this.buffer = new WatchBuffer(spec, after, () -> watches.ended(this));
+    }
+
+    /** Asks for progress up to a revision, also from later nodes. Any thread may call this method. */
+    void requestProgress(long revision) {
+        if (wantedProgress.getAndAccumulate(revision, Math::max) < revision) {
+            watches.post(() -> {
+                if (call != null) {
+                    call.requestProgress(revision);
+                }
+            });
+        }
+    }
+
+    /** Starts a call at the leader. */
+    void begin() {
+        leave(false);
+        attempt = 0;
+        fullNodes = 0;
+        connect();
+    }
+
+    void tick() {
+        WatchCall current = call;
+        callTicks++;
+        if (callTicks > FORGET_SILENCE_TICKS) {
+            silences = 0;
+        }
+        if (!watches.routes().get(0).equals(leader) || (current == null ? --pauseTicks <= 0 : shallReturn())) {
+            begin();
+        } else if (current != null && isSilent(current)) {
+            LOG.debug("node is silent; the watch moves route={} watch={}", current.link.route, spec);
+            silences = Math.min(silences + 1, MOST_DOUBLINGS);
+            leave(true);
+            tryNext();
+        }
+    }
+
+    private boolean shallReturn() {
+        return attempt > 0 && callTicks > RETURN_TICKS << silences && watches.hasLeader();
+    }
+
+    private boolean isSilent(WatchCall current) {
+        if (buffer.isStalled()) {
+            current.quietTicks.set(0);
+            return false;
+        }
+        int patience = SILENT_TICKS << silences;
+        int quiet = current.quietTicks.incrementAndGet();
+        return quiet > patience && (current.link.quietTicks.get() > patience || quiet > BUSY_FACTOR * patience);
+    }
+
+    private void connect() {
+        List<Route> routes = watches.routes();
+        if (attempt == 0) {
+            leader = routes.get(0);
+        }
+        callTicks = 0;
+        try {
+            WatchCall next = new WatchCall(watches.links().acquire(routes.get(attempt)), buffer, this);
+            call = next;
+            long after = next.start(StartWatch.newBuilder()
+                    .setCluster(watches.clusterId())
+                    .setFeed(spec.feed())
+                    .setKeyPrefix(spec.keyPrefix()));
+            if (wantedProgress.get() > after) {
+                next.requestProgress(wantedProgress.get());
+            }
+        } catch (IllegalArgumentException e) {
+            LOG.debug("route is invalid route={}", routes.get(attempt), e);
+            leave(true);
+            tryNext();
+        }
+    }
+
+    /** Tries the next route, or pauses after the last one. */
+    private void tryNext() {
+        if (++attempt < watches.routes().size()) {
+            connect();
+        } else {
+            pauseTicks = 1 + ThreadLocalRandom.current().nextInt(MOST_PAUSE_TICKS);
+            watches.feeds().doubt(spec.feed());
+        }
+    }
+
+    /** Cancels the current call. */
+    void leave(boolean hasFailed) {
+        WatchCall current = call;
+        if (current != null) {
+            call = null;
+            current.cancel();
+            watches.links().release(current.link, hasFailed);
+        }
+    }
+
+    @Override
+    public void broken(WatchCall from, Status status) {
+        watches.post(() -> {
+            if (from == call) {
+                LOG.debug("call of a watch ended route={} watch={} status={}", from.link.route, spec, status);
+                leave(true);
+                if (callTicks > GOOD_CALL_TICKS && attempt == 0 && from.hasAnswered()) {
+                    begin();
+                } else {
+                    tryNext();
+                }
+            }
+        });
+    }
+
+    @Override
+    public void refused(WatchCall from, Refusal refusal) {
+        watches.post(() -> {
+            if (from == call) {
+                leave(false);
+                if (refusal.getCode() == RefusalCode.RESOURCE_EXHAUSTED
+                        && ++fullNodes < watches.routes().size()) {
+                    tryNext(); // the limit may be that of one node
+                } else {
+                    buffer.end(new WatchBuffer.End(() -> Refusals.exceptionFor(refusal), false), false);
+                }
+            }
+        });
+    }
+}
