@@ -85,12 +85,15 @@ limits:
   #stale-reads: 64
   # Hashes of the state that a node computes at the same time, 1 to 16; as many again wait. Each reads the whole state.
   #state-hashes: 2
+  # Open watches of a node, 1 to 1000000. Each needs some kilobytes of memory, however slowly its client reads.
+  #watches: 20000
   # Limits of one IP address or user; 0 for none. A Java client has one session and two connections, and one more
   # connection to each node for stale reads. Its connection for keep-alives does not count for its user.
   #connections-per-address: 0
   #connections-per-user: 0
   #sessions-per-address: 0
   #sessions-per-user: 0
+  #watches-per-user: 0
   # Commands and queries of one session in a second; 0 for no limit. Releases and cancellations are never refused.
   #requests-per-second: 0
 

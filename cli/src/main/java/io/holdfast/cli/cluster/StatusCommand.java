@@ -89,7 +89,7 @@ public final class StatusCommand extends ClusterSubcommand {
     }
 
     private static String summary(ClusterReport report, NodeStatus leader) {
-        return "Cluster %s, version %d: %d of %d voters are ready; %s leads. Sessions: %d, connections: %d."
+        return "Cluster %s, version %d: %d of %d voters are ready; %s leads. Sessions: %d, connections: %d, watches: %d."
                 .formatted(
                         leader.getClusterId(),
                         ClusterVersions.of(leader.getClusterVersion()),
@@ -97,6 +97,10 @@ public final class StatusCommand extends ClusterSubcommand {
                         report.voters().size(),
                         leader.getNode(),
                         leader.getSessions(),
-                        leader.getConnections());
+                        leader.getConnections(),
+                        report.views().stream()
+                                .flatMap(view -> view.status().stream())
+                                .mapToLong(NodeStatus::getWatches)
+                                .sum());
     }
 }

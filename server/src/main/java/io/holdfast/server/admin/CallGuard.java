@@ -41,7 +41,8 @@ public final class CallGuard implements ServerInterceptor {
             AdminGrpc.getIdentifyMethod().getFullMethodName(),
             AdminGrpc.getPreVoteMethod().getFullMethodName());
 
-    private static final Set<String> FOR_USERS = Set.of("Status", "StaleRead", "GetUsage", "ServerReflectionInfo");
+    private static final Set<String> FOR_USERS =
+            Set.of("Status", "StaleRead", "GetUsage", "Watch", "ServerReflectionInfo");
 
     /** Methods for administrators that change nothing and contain no data of objects. */
     private static final Set<String> NOT_AUDITED = Set.of("GetAccess", "GetStateHash", "ListSessions");
@@ -58,7 +59,7 @@ public final class CallGuard implements ServerInterceptor {
     }
 
     /** Returns the caller of the call that this thread serves. */
-    static Login login() {
+    public static Login login() {
         return Objects.requireNonNull(LOGIN.get(), "the call has not passed the guard");
     }
 

@@ -20,4 +20,7 @@ public interface NodeInfo extends ClusterDirectory {
 
     /** Returns the reason why this node is not ready; empty if it is ready. */
     String notReady();
+
+    /** Returns the number of open watches of this node. */
+    int watches();
 }

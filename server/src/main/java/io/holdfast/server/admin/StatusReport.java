@@ -55,6 +55,7 @@ final class StatusReport {
                 .setServing(serving)
                 .setRelays(true)
                 .setConnections(gateway.streams().connections())
+                .setWatches(node.watches())
                 .addAllMembers(node.members())
                 .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
                 .setHeapMaxBytes(runtime.maxMemory())

@@ -48,7 +48,8 @@ public final class ConfigReader {
                             "connections",
                             "unopened-connections",
                             "stale-reads",
-                            "state-hashes"),
+                            "state-hashes",
+                            "watches"),
                     SecurityConfig.QUOTAS.stream())
             .toList();
     private static final List<String> RAFT =
@@ -152,7 +153,8 @@ public final class ConfigReader {
                 connections,
                 section.count("unopened-connections", byDefault.unopenedConnections(), 16, 100_000),
                 section.count("stale-reads", byDefault.staleReads(), 1, 1_024),
-                section.count("state-hashes", byDefault.stateHashes(), 1, 16));
+                section.count("state-hashes", byDefault.stateHashes(), 1, 16),
+                section.count("watches", byDefault.watches(), 1, 1_000_000));
     }
 
     private static NodeConfig.Raft raft(Section section) {

@@ -78,10 +78,12 @@ public record NodeConfig(
      *     message
      * @param staleReads stale reads that this node has not finished sending
      * @param stateHashes hashes of the state that this node computes at the same time
+     * @param watches open watches of this node
      */
-    public record Counts(int sessions, int connections, int unopenedConnections, int staleReads, int stateHashes) {
+    public record Counts(
+            int sessions, int connections, int unopenedConnections, int staleReads, int stateHashes, int watches) {
         /** Default limits. */
-        public static final Counts DEFAULT = new Counts(20_000, 40_000, 1_024, 64, 2);
+        public static final Counts DEFAULT = new Counts(20_000, 40_000, 1_024, 64, 2, 20_000);
     }
 
     /**

@@ -23,7 +23,8 @@ public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quo
             "connections-per-user",
             "sessions-per-address",
             "sessions-per-user",
-            "requests-per-second");
+            "requests-per-second",
+            "watches-per-user");
 
     public SecurityConfig {
         tls = Map.copyOf(tls);
@@ -45,15 +46,17 @@ public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quo
      * Limits of one address, user or session. 0 means no limit.
      *
      * @param requestsPerSecond commands and queries of one session
+     * @param watchesPerUser open watches of one user on this node
      */
     public record Quotas(
             int connectionsPerAddress,
             int connectionsPerUser,
             int sessionsPerAddress,
             int sessionsPerUser,
-            int requestsPerSecond) {
+            int requestsPerSecond,
+            int watchesPerUser) {
         /** No limits. */
-        public static final Quotas NONE = new Quotas(0, 0, 0, 0, 0);
+        public static final Quotas NONE = new Quotas(0, 0, 0, 0, 0, 0);
     }
 
     static SecurityConfig read(Section root, Section limits) {
@@ -70,7 +73,7 @@ public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quo
                         audit.has("folder") ? Optional.of(audit.path("folder")) : Optional.empty(),
                         audit.size("file-bytes", "10MiB", "4KiB", "1GiB"),
                         audit.count("files", Audit.DEFAULT.files(), 2, 1_000)),
-                new Quotas(quotas[0], quotas[1], quotas[2], quotas[3], quotas[4]));
+                new Quotas(quotas[0], quotas[1], quotas[2], quotas[3], quotas[4], quotas[5]));
     }
 
     /** Returns the TLS of the port {@code client}, {@code raft} or {@code http}; empty if it has none. */

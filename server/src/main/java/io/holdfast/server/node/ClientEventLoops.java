@@ -141,6 +141,7 @@ final class ClientEventLoops implements AutoCloseable {
     private void begin(Channel connection, ClientConnection known, ChannelHandlerContext grpc) {
         ChannelInboundHandler acceptor = (ChannelInboundHandler) grpc.handler();
         EventLoop loop = serving.next();
+        known.runsOn(loop);
         connection.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         connection.pipeline().addLast(new FirstBytes(relays, known, () -> {
             // These must come before gRPC: Netty skips a handler that was added after gRPC's for its first write.

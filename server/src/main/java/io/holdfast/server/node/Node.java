@@ -5,6 +5,7 @@ import io.grpc.ServerServiceDefinition;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.admin.AdminService;
+import io.holdfast.server.admin.CallGuard;
 import io.holdfast.server.admin.MemberChanges;
 import io.holdfast.server.admin.NodeOperations;
 import io.holdfast.server.admin.NodeSecurity;
@@ -38,6 +39,7 @@ import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.RaftObservers;
 import io.holdfast.server.threads.NodeThreads;
+import io.holdfast.server.watch.Watches;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -73,6 +75,7 @@ public final class Node implements AutoCloseable {
     private final GatewayMetrics gatewayMetrics = new GatewayMetrics(metrics);
     private final NodeSecurity security;
     private final Gateway gateway;
+    private final Watches watches;
     private final MemberChanges changes;
     private final NodeView view;
     private final NodeMetrics nodeMetrics;
@@ -101,7 +104,8 @@ public final class Node implements AutoCloseable {
         this.membership = new MembershipCheck(folder, config.members().size(), peers::identities);
         this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
         this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
-        this.view = new NodeView(config, folder, disk, security.policy(), raft);
+        this.watches = new Watches(config, new WatchedView(folder, security.policy(), raft), security.audit(), metrics);
+        this.view = new NodeView(config, folder, disk, security.policy(), raft, watches::count);
         this.clients = new ClientPort(config, security, view, gatewayMetrics.limits());
         GatewaySecurity checks = new GatewaySecurity(security.authenticator(), security.audit(), raft::nameForRights);
         this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowDisk, checks);
@@ -150,6 +154,7 @@ public final class Node implements AutoCloseable {
         NodeOperations operations = new NodeOperations(config, view, gateway, changes, disk, memberDisks, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
         services.add(gateway.service().bindService());
+        services.add(watches.service(CallGuard::login));
         services.add(new AdminService(config, view, gateway, peers, changes, operations, gatewayMetrics.limits())
                 .bindService());
         try {
@@ -221,7 +226,7 @@ public final class Node implements AutoCloseable {
                         folder.peerId(),
                         initialPeers(members),
                         folder.path()),
-                new RaftObservers(fatalErrors, gateway.leadership(), applying));
+                new RaftObservers(fatalErrors, gateway.leadership(), watches, applying));
         synchronized (this) {
             if (closed) {
                 started.close();
@@ -328,6 +333,7 @@ public final class Node implements AutoCloseable {
         }
         transferLeadership();
         gateway.leadership().stop();
+        watches.close();
         if (housekeeper != null) {
             housekeeper.close();
         }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +33,17 @@ public final class NodeView implements NodeInfo {
     private final DiskGuard disk;
     private final NodePolicy policy;
     private final RaftSlot raft;
+    private final IntSupplier watches;
     private volatile NodeState state = NodeState.FORMING;
 
-    NodeView(NodeConfig config, DataFolder folder, DiskGuard disk, NodePolicy policy, RaftSlot raft) {
+    NodeView(
+            NodeConfig config,
+            DataFolder folder,
+            DiskGuard disk,
+            NodePolicy policy,
+            RaftSlot raft,
+            IntSupplier watches) {
+        this.watches = watches;
         this.policy = policy;
         this.config = config;
         this.disk = disk;
@@ -121,6 +130,11 @@ public final class NodeView implements NodeInfo {
             now.stalls().syncAgeNanos().ifPresent(age -> identity.setSyncAgeMillis(TimeUnit.NANOSECONDS.toMillis(age)));
         }
         return identity.build();
+    }
+
+    @Override
+    public int watches() {
+        return watches.getAsInt();
     }
 
     @Override

@@ -67,7 +67,8 @@ final class RaftSlot {
         return read(state -> state.hasName(name)).orElse(false);
     }
 
-    private <T> Optional<T> read(Function<StateCursor, @Nullable T> reader) {
+    /** Reads the applied state. Returns empty if the node has none now. */
+    <T> Optional<T> read(Function<StateCursor, @Nullable T> reader) {
         return raft.flatMap(now -> {
             try (StateCursor state = now.state().openCursor()) {
                 return Optional.ofNullable(reader.apply(state));

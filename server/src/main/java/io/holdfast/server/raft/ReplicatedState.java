@@ -8,6 +8,7 @@ import io.holdfast.statemachine.core.LogEntryParser;
 import io.holdfast.statemachine.log.LogEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos;
@@ -40,6 +41,7 @@ final class ReplicatedState extends BaseStateMachine {
     final StateSnapshots snapshots;
     private final LeaderEvents events;
     private final FatalErrorHandler fatalErrors;
+    private final StateListener listener;
     private final ApplyMetrics metrics;
 
     ReplicatedState(LiveState live, RaftObservers observers) {
@@ -47,6 +49,7 @@ final class ReplicatedState extends BaseStateMachine {
         this.snapshots = new StateSnapshots(live, observers);
         this.events = new LeaderEvents(live, this::division, observers);
         this.fatalErrors = observers.fatalErrors();
+        this.listener = observers.state();
         this.metrics = observers.metrics();
     }
 
@@ -93,6 +96,7 @@ final class ReplicatedState extends BaseStateMachine {
         try {
             setLastAppliedTermIndex(live.load(snapshots.folder));
             snapshots.since.clear();
+            listener.loaded(Objects.requireNonNull(live.kernel()).history());
         } finally {
             live.storeLock.writeLock().unlock();
         }
@@ -155,6 +159,7 @@ final class ReplicatedState extends BaseStateMachine {
             if (applied.marks() > 0) {
                 live.hashes().begin(entry.getIndex(), now.store().snapshot());
             }
+            listener.applied(now.kernel().history(), applied.batches());
             if (batch != null) {
                 batch.listener().applied(applied);
             }

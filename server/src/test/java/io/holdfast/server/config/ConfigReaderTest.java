@@ -62,7 +62,11 @@ class ConfigReaderTest {
                         Duration.ofSeconds(10), Duration.ofSeconds(2), Duration.ofMinutes(5), Duration.ofSeconds(2)));
         assertThat(config.limits())
                 .isEqualTo(new NodeConfig.Limits(
-                        1 << 20, 4096, 16 << 20, 64 << 20, new NodeConfig.Counts(20_000, 40_000, 1_024, 64, 2)));
+                        1 << 20,
+                        4096,
+                        16 << 20,
+                        64 << 20,
+                        new NodeConfig.Counts(20_000, 40_000, 1_024, 64, 2, 20_000)));
         assertThat(config.raft())
                 .isEqualTo(new NodeConfig.Raft(Duration.ofMillis(500), Duration.ofSeconds(1), 4, 1 << 20));
         assertThat(config.snapshots())
@@ -111,7 +115,8 @@ class ConfigReaderTest {
                 .isEqualTo(new NodeConfig.Sessions(
                         Duration.ofMillis(1500), Duration.ofSeconds(1), Duration.ofHours(1), Duration.ofMillis(100)));
         assertThat(config.limits())
-                .isEqualTo(new NodeConfig.Limits(1000, 8192, 1 << 30, 32 << 20, new NodeConfig.Counts(7, 8, 16, 9, 3)));
+                .isEqualTo(new NodeConfig.Limits(
+                        1000, 8192, 1 << 30, 32 << 20, new NodeConfig.Counts(7, 8, 16, 9, 3, 20_000)));
         assertThat(config.raft())
                 .isEqualTo(new NodeConfig.Raft(Duration.ofMillis(150), Duration.ofMillis(300), 8, 64 << 10));
         assertThat(config.snapshots())

@@ -18,6 +18,7 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.SessionsGrpc;
+import io.holdfast.protocol.v1.WatchesGrpc;
 import io.holdfast.server.fixture.RawStream;
 import io.holdfast.server.fixture.Requests;
 import io.holdfast.server.fixture.SecureNode;
@@ -121,6 +122,7 @@ final class ClientPortFuzzer implements AutoCloseable {
                 new ArrayList<>(AdminGrpc.getServiceDescriptor().getMethods());
         IntStream.range(0, 8)
                 .forEach(i -> methods.addAll(SessionsGrpc.getServiceDescriptor().getMethods()));
+        IntStream.range(0, 8).forEach(i -> methods.add(WatchesGrpc.getWatchMethod()));
         List<CompletableFuture<Status>> ends = new ArrayList<>();
         int sent = 0;
         while (ends.size() < 5 * BATCH) {

@@ -85,7 +85,7 @@ class AbuseIT {
     })
     void thirdClient_getsTheNameOfItsLimit_untilAnotherOneLeaves(int a, int b, int c, int d, String limit)
             throws Exception {
-        try (SecureNode node = start(new SecurityConfig.Quotas(a, b, c, d, 0)); // root has one connection
+        try (SecureNode node = start(new SecurityConfig.Quotas(a, b, c, d, 0, 0)); // root has one connection
                 RawStream first = node.stream(node.login("app"))) {
             first.open();
             try (RawStream second = node.stream(node.login("app"))) {
@@ -113,7 +113,7 @@ class AbuseIT {
 
     @Test
     void requestsAboveTheRate_areRefused_butReleasesAreNot() throws Exception {
-        try (SecureNode node = start(new SecurityConfig.Quotas(0, 0, 0, 0, 5));
+        try (SecureNode node = start(new SecurityConfig.Quotas(0, 0, 0, 0, 5, 0));
                 RawStream stream = node.stream(node.login("app"))) {
             stream.open();
             long lock = stream.call(Requests.openLock(1, "lock"))

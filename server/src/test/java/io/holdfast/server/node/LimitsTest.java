@@ -49,7 +49,7 @@ class LimitsTest {
 
     @BeforeEach
     void start() {
-        NodeConfig.Counts counts = new NodeConfig.Counts(2, CONNECTIONS, 3, 2, 2);
+        NodeConfig.Counts counts = new NodeConfig.Counts(2, CONNECTIONS, 3, 2, 2, 20_000);
         cluster = new LocalCluster(Configs.of("limited", folder, 1).counts(counts));
         cluster.startAll().awaitReady();
     }

@@ -16,6 +16,7 @@ import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.RaftObservers;
 import io.holdfast.server.raft.ReplicatedLog;
+import io.holdfast.server.raft.StateListener;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.StateCursor;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -68,6 +69,7 @@ final class RecordingNode implements AutoCloseable {
                 new RaftObservers(
                         (reason, cause) -> log.obtrudeException(new AssertionError(reason, cause)),
                         new Listener(),
+                        StateListener.NONE,
                         new ApplyMetrics(new SimpleMeterRegistry())));
     }
 

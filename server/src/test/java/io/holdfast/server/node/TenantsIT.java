@@ -86,7 +86,7 @@ class TenantsIT {
     @ParameterizedTest
     @CsvSource({"3, 100, limits.sessions", "100, 4, limits.connections"})
     void userThatFillsAPool_leavesRoomForAnother(int sessions, int connections, String limit) throws Exception {
-        NodeConfig.Counts counts = new NodeConfig.Counts(sessions, connections, 100, 64, 2);
+        NodeConfig.Counts counts = new NodeConfig.Counts(sessions, connections, 100, 64, 2, 20_000);
         List<RawStream> streams = new ArrayList<>();
         try (SecureNode node = new SecureNode(folder, configs -> configs.counts(counts))) {
             TrialAccess.enable(node.root);

@@ -114,6 +114,7 @@ class FailedSnapshotTest {
                 new RaftObservers(
                         (why, cause) -> fatalErrors.add(why),
                         new NoListener(),
+                        StateListener.NONE,
                         new ApplyMetrics(new SimpleMeterRegistry())));
         state.initialize(server(), RaftGroupId.valueOf(UUID.randomUUID()), storage);
         apply(1);

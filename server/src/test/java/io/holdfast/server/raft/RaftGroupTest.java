@@ -71,6 +71,7 @@ class RaftGroupTest {
                             new RaftObservers(
                                     (reason, cause) -> fatalErrors.add(reason),
                                     listener(name),
+                                    StateListener.NONE,
                                     new ApplyMetrics(new SimpleMeterRegistry()))));
         }
         eventually("a node leads", PATIENCE, () -> log != null);

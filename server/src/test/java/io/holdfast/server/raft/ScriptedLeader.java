@@ -76,6 +76,7 @@ final class ScriptedLeader implements AutoCloseable {
                             @Override
                             public void leadershipLost(long term) {}
                         },
+                        StateListener.NONE,
                         new ApplyMetrics(new SimpleMeterRegistry())));
         Endpoint address = configs.member("n2").raft();
         socket = new Socket(address.host(), address.port());

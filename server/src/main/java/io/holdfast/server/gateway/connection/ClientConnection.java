@@ -5,7 +5,9 @@ import io.holdfast.server.access.Login;
 import io.holdfast.server.access.Quota;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ public final class ClientConnection {
     private boolean closed;
     private volatile @Nullable X509Certificate certificate;
     private volatile @Nullable String refusal;
+    private volatile @Nullable ScheduledExecutorService eventLoop;
     private volatile boolean used;
     private volatile boolean trusted;
 
@@ -39,6 +42,16 @@ public final class ClientConnection {
     /** Closes the connection some moments later, so that a client that reads by then receives a last status. */
     public void close() {
         close.run();
+    }
+
+    /** Notes the event loop that reads and writes the connection. */
+    public void runsOn(ScheduledExecutorService loop) {
+        eventLoop = loop;
+    }
+
+    /** Returns the event loop of a connection that has begun a call. */
+    public ScheduledExecutorService eventLoop() {
+        return Objects.requireNonNull(eventLoop, "the connection has no event loop yet");
     }
 
     /** Notes the certificate that TLS has verified. */

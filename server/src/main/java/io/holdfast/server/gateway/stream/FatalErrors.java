@@ -2,7 +2,7 @@
 package io.holdfast.server.gateway.stream;
 
 /** Distinguishes errors that concern one stream from errors that concern the whole node. */
-final class FatalErrors {
+public final class FatalErrors {
     private FatalErrors() {}
 
     /**
@@ -14,7 +14,7 @@ final class FatalErrors {
      * changed nothing, and the end of the stream releases its buffers. The JDK and Netty throw an OutOfMemoryError for
      * both. After a StackOverflowError, the stack has been unwound when this method is called.
      */
-    static void rethrowIfFatal(Throwable cause) {
+    public static void rethrowIfFatal(Throwable cause) {
         if (cause instanceof VirtualMachineError error
                 && !(cause instanceof StackOverflowError)
                 && !isDirectMemory(error)) {

@@ -29,8 +29,8 @@ class LostSessionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int WAITS = 30;
 
-    private final LeadingGateway leader =
-            new LeadingGateway(Configs.of("lost", Path.of("unused"), 1).counts(new NodeConfig.Counts(2, 10, 10, 1, 1)));
+    private final LeadingGateway leader = new LeadingGateway(
+            Configs.of("lost", Path.of("unused"), 1).counts(new NodeConfig.Counts(2, 10, 10, 1, 1, 20_000)));
     private final FakeClient first = new FakeClient();
     private final SessionStream stream = leader.greet(first);
     private final SessionKey lost = first.frames.get(0).getWelcome().getSession();

@@ -89,7 +89,7 @@ class UnopenedStreamsTest {
     @Test
     void sessionStreams_andKeepAliveStreams_countTogether() {
         try (LeadingGateway leader = new LeadingGateway(
-                Configs.of("unopened", Path.of("unused"), 1).counts(new NodeConfig.Counts(10, 10, 2, 1, 1)))) {
+                Configs.of("unopened", Path.of("unused"), 1).counts(new NodeConfig.Counts(10, 10, 2, 1, 1, 20_000)))) {
             SessionService service = leader.gateway.service();
             FakeTransport<KeepAliveAnswer> keepAlive = new FakeTransport<>();
             service.keepAlive(keepAlive);
