@@ -18,6 +18,7 @@ import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.access.QueryCheck;
+import io.holdfast.statemachine.core.Feeds;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
@@ -94,7 +95,8 @@ final class QueryHandler {
                 .setName(row.getName())
                 .setKind(row.getKind())
                 .setParameters(row.getParameters())
-                .setCreated(object.value());
+                .setCreated(object.value())
+                .addAllFeeds(Feeds.inspect(context, row.getName()));
         ReadContext visible =
                 new ReadContext(check.viewForInspection(object.value()), context.now(), context.revision());
         if (query.getKey().isEmpty()) {

@@ -133,6 +133,14 @@ public final class NodeMetrics implements AutoCloseable {
 
     private void store(RaftNode raft) {
         gauge("sessions", "Open sessions", () -> read(raft, Kernel::sessionCount));
+        gauge(
+                "feeds",
+                "Names and prefixes whose events are kept for watches",
+                () -> read(raft, kernel -> kernel.history().feeds().size()));
+        gauge(
+                "history.bytes",
+                "Size of the events that are kept for watches",
+                () -> read(raft, kernel -> kernel.history().bytes()));
         gauge("cluster.version", "Cluster version in the state of this node", () -> read(raft, Kernel::version));
         gauge("store.file.bytes", "Size of the files of RocksDB", () -> statistics.fileBytes());
         gauge("store.memory.bytes", "Memtables and block cache of RocksDB", () -> statistics.memoryBytes());

@@ -4,6 +4,7 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Feed;
+import io.holdfast.protocol.v1.FeedInspection;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Subscribed;
@@ -13,6 +14,8 @@ import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,40 @@ public final class Feeds {
     /** Returns whether the events of the object with that name are kept; false for the empty name. */
     boolean covers(String name) {
         return !isEmpty() && !name.isEmpty() && index.covers(name);
+    }
+
+    /** Returns the feeds that cover a name: its own, then those of its prefixes, the longest first. */
+    public static List<FeedInspection> inspect(ReadContext context, String name) {
+        if (name.isEmpty()) {
+            return List.of();
+        }
+        Feed own = Feed.newBuilder().setName(name).build();
+        FeedRow row = context.view().get(Tables.FEEDS, FeedRules.key(own));
+        List<FeedInspection> found = new ArrayList<>(row == null ? List.of() : List.of(inspect(context, own, row)));
+        Key end = prefixKey(name).next();
+        for (View.Row<FeedRow> last; (last = context.view().last(Tables.FEEDS, prefixKey(""), end)) != null; ) {
+            Feed feed = FeedRules.feed(last.key());
+            if (FeedRules.covers(feed, name)) {
+                found.add(inspect(context, feed, last.row()));
+                end = last.key();
+            } else {
+                end = prefixKey(Quotas.commonPrefix(name, feed.getName())).next();
+            }
+        }
+        return found;
+    }
+
+    private static Key prefixKey(String prefix) {
+        String whole = prefix.replaceFirst("\\p{Cs}$", ""); // a common prefix may end within a surrogate pair
+        return FeedRules.key(Feed.newBuilder().setName(whole).setPrefix(true).build());
+    }
+
+    private static FeedInspection inspect(ReadContext context, Feed feed, FeedRow row) {
+        return FeedInspection.newBuilder()
+                .setFeed(feed)
+                .setSince(row.getSince())
+                .setLeftNanos(Math.max(0, row.getDeadline() - context.now()))
+                .build();
     }
 
     /** Creates the feed, or renews it. */

@@ -109,6 +109,11 @@ final class ArrayModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        return List.copyOf(cells);
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         ArrayCommand operation = command.getArray();
         switch (operation.getOperationCase()) {

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Canonical text of values, for models. It shares no code with the state machine. */
-final class CanonicalText {
+public final class CanonicalText {
     private CanonicalText() {}
 
     /** Returns a text that is the same for equal values only. */
-    static String text(Value value) {
+    public static String text(Value value) {
         return switch (value.getKindCase()) {
             case LIST ->
                 value.getList().getElementsList().stream()

@@ -77,6 +77,13 @@ final class DictModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        Map<String, Value> values = new TreeMap<>();
+        entries.forEach((key, entry) -> values.put(key, entry.getValue()));
+        return values;
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         DictCommand operation = command.getDict();
         binding = operation.hasBinding() ? operation.getBinding() : null;

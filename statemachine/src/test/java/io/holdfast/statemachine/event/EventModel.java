@@ -32,6 +32,11 @@ final class EventModel extends BroadcastModel {
     }
 
     @Override
+    public Object watched() {
+        return set;
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         switch (command.getEvent().getOperationCase()) {
             case SET -> {

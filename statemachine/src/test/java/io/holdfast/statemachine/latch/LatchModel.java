@@ -32,6 +32,11 @@ final class LatchModel extends BroadcastModel {
     }
 
     @Override
+    public Object watched() {
+        return count;
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         switch (command.getLatch().getOperationCase()) {
             case COUNT_DOWN -> {

@@ -83,6 +83,11 @@ final class ListModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        return List.copyOf(elements.all);
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         ListCommand operation = command.getList();
         if (world.isParked() || !queue.isEmpty()) {

@@ -144,6 +144,11 @@ class LockModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        return token == 0 ? List.of() : List.of(token, holder);
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         switch (command.getLock().getOperationCase()) {
             case ACQUIRE -> acquire(world, command, command.getLock().getAcquire());

@@ -18,6 +18,7 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.dict.CanonicalText;
 import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
@@ -56,6 +57,14 @@ final class NamespaceModel extends ObjectModel {
         return value.getList().getElementsList().stream()
                 .flatMap(element -> references(element).stream())
                 .toList();
+    }
+
+    @Override
+    public Object watched() {
+        TreeMap<String, Value> values = new TreeMap<>();
+        attributes.forEach((name, value) ->
+                values.put(CanonicalText.text(Value.newBuilder().setText(name).build()), value));
+        return values;
     }
 
     @Override

@@ -51,6 +51,11 @@ final class QueueModel extends QueueState {
     }
 
     @Override
+    public Object watched() {
+        return List.of(List.copyOf(items.keySet()), unfinished, state);
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         QueueCommand operation = command.getQueue();
         switch (operation.getOperationCase()) {

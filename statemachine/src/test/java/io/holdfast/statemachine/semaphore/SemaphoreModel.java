@@ -60,6 +60,11 @@ final class SemaphoreModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        return available;
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         switch (command.getSemaphore().getOperationCase()) {
             case ACQUIRE -> acquire(world, command.getSemaphore().getAcquire());

@@ -38,6 +38,11 @@ final class ValueModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        return held;
+    }
+
+    @Override
     public void apply(WorldModel world, Command command) {
         ValueCommand operation = command.getValue();
         switch (operation.getOperationCase()) {

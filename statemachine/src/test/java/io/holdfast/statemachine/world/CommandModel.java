@@ -75,6 +75,7 @@ final class CommandModel {
             case CANCEL -> cancel(command.getCancel().getSequence());
             case CREATE -> world.lives.create(command.getCreate());
             case DROP -> world.lives.drop(command.getDrop().getObject());
+            case SUBSCRIBE -> world.feeds.subscribe(command.getSubscribe().getFeed());
             case REFUSED -> world.refused(command.getRefused().getCode());
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
             default -> {

@@ -137,6 +137,14 @@ public abstract class ObjectModel {
     /** Called when the object is deleted. Its waiters are refused already. */
     public void destroy(WorldModel world) {}
 
+    /**
+     * Returns a copy of the state that must not change without an event, in the form of {@link EventMirror}; null if
+     * only the creation and the deletion are checked.
+     */
+    public @Nullable Object watched() {
+        return null;
+    }
+
     /** Compares the rows of the object with the model. */
     public abstract void check(View view, WorldModel world);
 

@@ -19,6 +19,7 @@ public final class RareOperations {
     }
 
     void append() {
+        done("subscribe { feed { name: 'rare/' prefix: true } }"); // the operations below fill the history
         values();
         fingerprints();
         arrays();

@@ -43,6 +43,10 @@ final class Replica {
         this.kernel = new Kernel(this.store);
     }
 
+    Kernel kernel() {
+        return kernel;
+    }
+
     /** Applies the log to its end, and compares the state with that of the primary. */
     void catchUp(StateDigest primary) {
         while (kernel.appliedIndex() < log.size()) {

@@ -15,6 +15,7 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.history.Watcher;
 import io.holdfast.statemachine.log.CloseSession;
 import io.holdfast.statemachine.log.CollectGarbage;
 import io.holdfast.statemachine.log.ExpireSessions;
@@ -44,6 +45,8 @@ final class TrafficGenerator {
     private final boolean limitsWork;
     /** True if clients of this world send many commands of one kind at once. */
     private final boolean crowded;
+    /** True if clients of this world subscribe. Its clock then also jumps by minutes, so that feeds and events end. */
+    private final boolean watched;
 
     private long clock;
     private int opening;
@@ -58,6 +61,7 @@ final class TrafficGenerator {
         this.world = world;
         this.limitsWork = random.oneIn(2);
         this.crowded = limitsWork && !random.oneIn(3);
+        this.watched = !random.oneIn(3);
     }
 
     /** Returns whether entries of this world limit their work, so that later entries continue it. */
@@ -85,6 +89,7 @@ final class TrafficGenerator {
         }
         // The clock of a leader may be behind. Log time must not go back.
         clock += random.oneIn(3) ? 0 : random.oneIn(15) ? random.below(40) : random.below(4);
+        clock += watched && random.oneIn(80) ? FeedModel.TTL / 4 * random.between(1, 3) : 0;
         LogEntry.Builder entry = LogEntry.newBuilder()
                 .setTimeNanos(random.oneIn(30) ? Math.max(0, clock - random.below(20)) : clock)
                 .setWork(work())
@@ -250,6 +255,9 @@ final class TrafficGenerator {
     }
 
     private Command.Builder operation(SimulatedClient client) {
+        if (watched && random.oneIn(40)) {
+            return subscribing();
+        }
         int throwOf = random.below(100);
         if (throwOf < 6 || world.objects.size() < 4) {
             return opening(random.pick(KindGenerators.WEIGHTED));
@@ -330,6 +338,11 @@ final class TrafficGenerator {
                 .setOpen(OpenObject.newBuilder()
                         .setName(name)
                         .setParameters(KindGenerators.of(kind).parameters(random, world)));
+    }
+
+    private Command.Builder subscribing() {
+        Kind kind = random.pick(KindGenerators.WEIGHTED);
+        return Watcher.subscribing(random.pick(List.of("*", "KIND_*", kind + "/*", name(kind), "", "~*")));
     }
 
     private Command.Builder creating() {

@@ -31,6 +31,8 @@ import io.holdfast.statemachine.store.View;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,11 @@ public final class World {
     private final WorldModel world = new WorldModel();
     private final EntryReplay reader = new EntryReplay(world);
     private final RowsCheck rowsCheck = new RowsCheck(world);
+    private final EventMirror mirror = new EventMirror(world);
+    /** Revisions at the positions of the current entry, by the number of applied items. */
+    private final Map<Long, Long> revisions = new TreeMap<>();
+
+    private final Watchers watchers;
     private final TrafficGenerator traffic;
     private final List<Replica.Logged> log = new ArrayList<>();
     private final List<Asked> asked = new ArrayList<>();
@@ -76,6 +83,7 @@ public final class World {
     public World(long seed) {
         random = new SeededRandom(seed);
         traffic = new TrafficGenerator(random, world);
+        watchers = new Watchers(new SeededRandom(seed), world.feeds);
         follower = new Replica(log, new MemoryStore(), new SeededRandom(seed));
         store.onLook(() -> places.timersFired(look()), () -> places.endsDone(look()));
     }
@@ -144,6 +152,7 @@ public final class World {
         long index = kernel.appliedIndex() + 1;
         ApplyResult applied;
         asked.clear();
+        revisions.clear();
         places = new EntryProgress(
                 entry.getWork() == 0 && areListsShort(entry) && beginsWithTheFirstTasks(), this::checkAsked);
         try {
@@ -160,6 +169,7 @@ public final class World {
         }
         View after = new SnapshotView(store.rows);
         places.end(after);
+        mirror.add(applied.batches());
         reader.read(entry, applied, places, after, kernel.revision());
         unless(
                 kernel.logTime() == world.now(),
@@ -176,8 +186,17 @@ public final class World {
                 "the earliest timer is reported at %s, after %s",
                 kernel.earliestTimer(),
                 world.waits.alarms);
+        checkWatches(applied);
         traffic.deliver(applied);
         readAsALeader();
+    }
+
+    private void checkWatches(ApplyResult applied) {
+        mirror.reach(kernel.revision());
+        applied.batches().forEach(batch -> world.feeds.addBatch(batch.revision()));
+        world.feeds.endEntry(kernel.history(), places.hasWorkForAll());
+        mirror.endEntry();
+        watchers.step(applied.batches(), kernel, follower.kernel());
     }
 
     /** Returns whether all lists are so short that no command to them takes several entries. */
@@ -204,6 +223,7 @@ public final class World {
         long first = received;
         return (position, context) -> {
             places.applied(first + position, context.view());
+            revisions.put(first + position, context.revision());
             ask(first + position, context);
         };
     }
@@ -251,6 +271,7 @@ public final class World {
     }
 
     private void checkAsked(long count) {
+        mirror.reach(revisions.get(count));
         asked.stream().filter(question -> question.count() == count).forEach(this::check);
     }
 
@@ -313,10 +334,13 @@ public final class World {
         finish(0);
         step(LogEntry.newBuilder().addItems(TrafficGenerator.close(session)).build());
         finish(traffic.work());
+        step(LogEntry.newBuilder().setTimeNanos(world.now() + FeedModel.TTL).build());
+        finish(0);
         rowsCheck.all(store);
         for (Table<?> table : Kinds.ALL.tables()) {
             int rows = kernel.view().scan(table, table.key(), Integer.MAX_VALUE).size();
-            unless(table == Tables.META || rows == 0, Invariant.NOTHING_LEFT, "%s rows are left in %s", rows, table);
+            boolean stays = table == Tables.META || table == Tables.HISTORY_HEAD;
+            unless(stays || rows == 0, Invariant.NOTHING_LEFT, "%s rows are left in %s", rows, table);
         }
         follower.catchUp(StateDigest.of(store.rows));
         if (random.oneIn(4)) {

@@ -46,6 +46,7 @@ public final class WorldModel {
     final ReturnableModel returns = new ReturnableModel(this);
     public final KeyModels keys = new KeyModels(this);
     final TokenModel tokens = new TokenModel();
+    final FeedModel feeds = new FeedModel(this);
     /** Greatest id of an item of the queues whose names were deleted. */
     public long usedItemId;
 
