@@ -70,7 +70,7 @@ class ChaosTest {
     @Test
     void everyKindOfObject_hasAWorkload() {
         assertThat(Arrays.stream(ObjectKind.values()).filter(kind -> kind != ObjectKind.UNKNOWN))
-                .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .as("kinds; each needs a class <Kind>Workload in the package workload")
                 .isSubsetOf(Parts.names(Workload.class));
     }

@@ -17,7 +17,7 @@ final class FailedTryChecker implements Checker {
 
     @Override
     public void check(History history, Findings findings) {
-        for (List<Operation> object : history.objects("lock", "rlock", "semaphore")) {
+        for (List<Operation> object : history.objects("lock", "rlock", "lock-table", "semaphore")) {
             Map<String, Operation> previous = new HashMap<>();
             for (Operation operation : Select.named(object, "acquire", "claims")) {
                 Operation attempt = previous.put(operation.worker(), operation);

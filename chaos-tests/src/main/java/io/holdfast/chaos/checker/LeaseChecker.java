@@ -21,7 +21,7 @@ final class LeaseChecker implements Checker {
     @Override
     public void check(History history, Findings findings) {
         for (Operation pause : Select.named(history.of(RunKeys.FAULT), "pause-client")) {
-            for (List<Operation> lock : history.objects("lock", "rlock")) {
+            for (List<Operation> lock : history.objects("lock", "rlock", "lock-table")) {
                 List<Operation> during = lock.stream()
                         .filter(each -> each.end() >= pause.start() && each.start() <= pause.end())
                         .toList();

@@ -15,7 +15,7 @@ final class LockOrderChecker implements Checker {
 
     @Override
     public void check(History history, Findings findings) {
-        for (List<Operation> lock : history.objects("lock", "rlock")) {
+        for (List<Operation> lock : history.objects("lock", "rlock", "lock-table")) {
             List<Operation> grants = Select.ok(lock, "acquire");
             Select.neighbours(Select.sorted(grants, grant -> grant.result(0)), (first, second) -> {
                 findings.require(first.result(0) != second.result(0), "Two grants have the same token.", first, second);

@@ -7,7 +7,7 @@ import io.holdfast.client.lock.SharedMutex;
 import java.time.Duration;
 
 /** Contends for an RLock. */
-final class RLockWorkload extends MutexWorkload {
+class RLockWorkload extends MutexWorkload {
 
     @Override
     public String description() {

@@ -60,7 +60,7 @@ public final class GetCommand extends ObjectSubcommand {
             case NAMESPACE -> client.namespace(name).asMap();
             case LIST -> client.list(name).copy();
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
-            case LOCK, RLOCK, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
+            case LOCK, RLOCK, LOCK_TABLE, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
                 throw wrongKind(found, "shared data; use 'inspect'");
             default -> fields(found);
         };

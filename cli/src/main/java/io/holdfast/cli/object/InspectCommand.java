@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.remote.ClusterConnection;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows the state of an object. */
@@ -17,12 +18,15 @@ public final class InspectCommand extends ClusterSubcommand {
     @Parameters(paramLabel = "NAME", description = "The name of the object.")
     private String name = "";
 
+    @Option(names = "--key", paramLabel = "KEY", description = "Shows only this key of a lock table, with its waiters.")
+    private String key = "";
+
     @Override
     public Integer call() {
         try (ClusterConnection cluster = connect()) {
             Inspection inspection = cluster.leader(PATIENCE)
                     .read(Query.newBuilder()
-                            .setInspect(InspectQuery.newBuilder().setName(name)))
+                            .setInspect(InspectQuery.newBuilder().setName(name).setKey(key)))
                     .getInspection();
             return print(InspectionText.of(inspection), inspection);
         }

@@ -34,6 +34,18 @@ public final class LockCommand extends ObjectSubcommand {
     private static final long CHECK_MILLIS = 500;
 
     @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Locks this key of the lock table NAME. A key leaves nothing behind.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--lease",
+            paramLabel = "DURATION",
+            description = "Stops the command and frees the lock this long after the grant. Default: no limit.")
+    private @Nullable Duration lease;
+
+    @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             description =
@@ -80,10 +92,10 @@ public final class LockCommand extends ObjectSubcommand {
 
     @Override
     int run(HoldfastClient client) throws InterruptedException {
-        SharedMutex lock = find(client).map(found -> mutex(client, found)).orElseGet(() -> client.lock(name));
-        LockHandle held = lock.tryAcquire(timeout);
+        SharedMutex lock = open(client);
+        LockHandle held = (lease == null ? lock : lock.withLease(lease)).tryAcquire(timeout);
         if (held == null) {
-            return timedOut("'" + name + "' was not granted in time; 'inspect' shows its holder");
+            return timedOut("'" + label() + "' was not granted in time; 'inspect' shows its holder");
         }
         CompletableFuture<String> lost = watch(client, held);
         try (held) {
@@ -95,14 +107,28 @@ public final class LockCommand extends ObjectSubcommand {
         } catch (IllegalMonitorStateException | HoldfastException e) {
             lost.complete(String.valueOf(e.getMessage()));
         }
-        warn("the lock '" + name + "' may have been lost while its command ran: " + lost.join());
+        warn("the lock '" + label() + "' may have been lost while its command ran: " + lost.join());
         return ExitCode.LOCK_LOST;
+    }
+
+    private SharedMutex open(HoldfastClient client) {
+        String part = key;
+        return part == null
+                ? find(client).map(found -> mutex(client, found)).orElseGet(() -> client.lock(name))
+                : find(client)
+                        .map(found -> mutex(client, found, part))
+                        .orElseGet(() -> client.locks(name).get(part));
+    }
+
+    private String label() {
+        return key == null ? name : name + "[" + key + "]";
     }
 
     /** Returns the exit code of the program; empty if it was stopped. */
     private OptionalInt runChild(LockHandle held, CompletableFuture<String> lost) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("HOLDFAST_LOCK_NAME", name);
+        builder.environment().put("HOLDFAST_LOCK_KEY", Objects.requireNonNullElse(key, ""));
         builder.environment().put("HOLDFAST_LOCK_TOKEN", Long.toString(held.token()));
         try {
             return Objects.requireNonNull(signals).start(builder).await(lost);
@@ -120,6 +146,9 @@ public final class LockCommand extends ObjectSubcommand {
                 lost.complete("the session is " + now);
             }
         });
+        held.leaseLeft()
+                .ifPresent(left -> CompletableFuture.delayedExecutor(left.toNanos(), TimeUnit.NANOSECONDS)
+                        .execute(() -> lost.complete("its lease has ended")));
         checkLater(held, lost);
         return lost;
     }

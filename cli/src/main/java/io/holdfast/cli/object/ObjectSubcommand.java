@@ -13,6 +13,7 @@ import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.LockOptions;
+import io.holdfast.client.lock.LockTableInfo;
 import io.holdfast.client.lock.RLockOptions;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.server.remote.CommandFailedException;
@@ -64,7 +65,7 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
     /** Opens an existing Lock or RLock with its own options. */
     final SharedMutex mutex(HoldfastClient client, ObjectInfo found) {
         if (!(found instanceof LockInfo lock)) {
-            throw wrongKind(found, "a lock");
+            throw wrongKind(found, found instanceof LockTableInfo ? "--key for it" : "a lock");
         }
         return lock.object().kind() == ObjectKind.RLOCK
                 ? client.rlock(name, new RLockOptions(lock.lockDelay(), lock.onDeadlock()))
@@ -82,6 +83,14 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
             }
             return client.sortedDict(name);
         }
+    }
+
+    /** Returns the lock of a key of an existing table, which is opened with its own options. */
+    final SharedMutex mutex(HoldfastClient client, ObjectInfo found, String key) {
+        if (!(found instanceof LockTableInfo table)) {
+            throw wrongKind(found, "a lock table for --key");
+        }
+        return client.locks(name, new RLockOptions(table.lockDelay(), table.onDeadlock())).get(key);
     }
 
     final CommandFailedException wrongKind(ObjectInfo found, String needed) {

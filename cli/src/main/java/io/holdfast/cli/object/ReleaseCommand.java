@@ -2,7 +2,9 @@
 package io.holdfast.cli.object;
 
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.inspect.ObjectInfo;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -17,12 +19,17 @@ public final class ReleaseCommand extends ObjectSubcommand {
     @Option(names = "--force", description = "Accepts this risk. Without it, nothing is changed.")
     private boolean forced;
 
+    @Option(names = "--key", paramLabel = "KEY", description = "Releases this key of the lock table NAME.")
+    private @Nullable String key;
+
     @Override
     int run(HoldfastClient client) {
         if (!forced) {
             throw usage("the holder may still rely on '" + name + "'; add --force to release it nevertheless");
         }
-        boolean released = mutex(client, client.inspect(name)).forceRelease();
-        return print("'" + name + (released ? "' was released" : "' was free"), Map.of("released", released));
+        ObjectInfo found = client.inspect(name);
+        boolean released = (key == null ? mutex(client, found) : mutex(client, found, key)).forceRelease();
+        String label = key == null ? name : name + "[" + key + "]";
+        return print("'" + label + (released ? "' was released" : "' was free"), Map.of("released", released));
     }
 }

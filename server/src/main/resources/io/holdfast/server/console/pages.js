@@ -71,6 +71,7 @@ const queuesOf = state => [['waiters', 'its turn'], ['getters', 'an item'], ['pu
 const SUMMARIES = {
   lock: state => state.held ? 'held' : state.closed_nanos > 0 ? 'closed (lock delay)' : 'free',
   rlock: state => state.held ? `held ${state.hold_count} times` : 'free',
+  lock_table: state => `${count(state.keys_total)} keys in use`,
   semaphore: state => `${count(state.available)} permits available`,
   queue: state => `${count(state.size)} items, ${count(state.delivered)} delivered`,
   barrier: state => state.broken ? 'broken' : `round ${state.round}`,
@@ -92,8 +93,11 @@ function summaryOf(object) {
   return state ? summary(state) : 'no right to read';
 }
 
+const leaseOf = state => state.lease_nanos ? `, lease ends in ${duration(state.lease_nanos)}` : '';
+
 const holdersOf = state => [
-  ...state?.holder ? [[state.holder, `for ${duration(state.held_nanos)}`]] : [],
+  ...state?.holder ? [[state.holder, `for ${duration(state.held_nanos)}${leaseOf(state)}`]] : [],
+  ...(state?.keys ?? []).filter(each => each.state.held).map(each => [each.state.holder, `the key ${each.key}`]),
   ...(state?.holders ?? []).map(each => [each.owner, `${count(each.permits)} permits`]),
   ...(state?.consumers ?? []).map(each => [each.owner, `${count(each.deliveries)} deliveries`]),
 ];
@@ -120,6 +124,18 @@ async function objectsPage({api, cluster, parameters}) {
   ];
 }
 
+/** Lists the keys of a lock table that are in use. */
+function keysOf(state, cluster) {
+  const release = ({key, lock, state: {token}}) => onLeader(cluster, action('Force release', 'force-release', {id: lock, 'fencing-token': token},
+    `Release the key ${key} by force? Its holder may continue to work. Only fencing tokens protect against that.`));
+  return [
+    heading(state.keys.length < state.keys_total ? `The first ${state.keys.length} keys` : 'Keys'),
+    table(['Key', 'State', 'Waiters', 'Fencing token'], state.keys.map(each => [each.key,
+      each.state.held ? `held for ${duration(each.state.held_nanos)}${leaseOf(each.state)}` : SUMMARIES.lock(each.state),
+      count(each.state.waiters.total), each.state.held ? [`${each.state.token} `, release(each)] : '–']), 'No key is in use.'),
+  ];
+}
+
 async function objectPage({api, cluster, parameters}) {
   const object = await api(`object?${parameters}`);
   const state = stateOf(object);
@@ -130,6 +146,7 @@ async function objectPage({api, cluster, parameters}) {
     title(name),
     facts([['Kind', kindOf(object)], ['Id', object.object], ['State', summaryOf(object)],
       ...state.held ? [['Fencing token', [`${state.token} `, release()]]] : []]),
+    ...object.lock_table ? keysOf(state, cluster) : [],
     heading('Holders'),
     table(['Session', 'Host', 'Holds'],
       holdersOf(state).map(([owner, holds]) => [ownerLink(owner, cluster), owner.host, holds]), 'No session holds anything.'),

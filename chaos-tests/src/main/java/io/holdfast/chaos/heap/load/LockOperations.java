@@ -6,6 +6,7 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ final class LockOperations {
             },
             (client, name) -> client.lock(name).getQueueLength(),
             HoldfastClient::delete);
+
+    private static final Duration LEASE = Duration.ofHours(1);
 
     private LockOperations() {}
 
@@ -46,6 +49,14 @@ final class LockOperations {
                 .with("getQueueLength", context -> any.apply(context).getQueueLength())
                 .with("inspect", context -> any.apply(context).inspect())
                 .with("forceRelease", context -> any.apply(context).forceRelease())
+                .with("withLease", context -> leased(context, any.apply(context)))
+                .with("extendLease", context -> {
+                    SharedMutex lock = any.apply(context);
+                    if (lock.tryLock()) {
+                        lock.extendLease(LEASE);
+                        lock.unlock();
+                    }
+                })
                 .with("newCondition", context -> {
                     var condition = any.apply(context).newCondition();
                     context.client().drop(condition);
@@ -95,6 +106,10 @@ final class LockOperations {
                         lock.unlock();
                     }
                 });
+    }
+
+    static void leased(OperationContext context, SharedMutex lock) throws Exception {
+        heldFor(context, lock.withLease(LEASE).tryAcquire(context.patience()));
     }
 
     static void heldFor(OperationContext context, @Nullable LockHandle held) throws Exception {

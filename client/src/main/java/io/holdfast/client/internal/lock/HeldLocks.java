@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * of a client share this object.
  */
 public final class HeldLocks {
-    /** Number of holds up to which none is {@linkplain #forgetEndedKeys forgotten}. */
+    /** Number of holds up to which none is {@linkplain #forgetEnded forgotten}. */
     private static final int REMEMBERED = 1_024;
 
     private final Map<Key, LockHold> current = new ConcurrentHashMap<>();
@@ -68,19 +68,19 @@ public final class HeldLocks {
             return held;
         }
         if (current.size() > forgetAbove) {
-            forgetEndedKeys();
+            forgetEnded();
         }
         return current.merge(held.key(), held, (a, b) -> a.token() >= b.token() ? a : b);
     }
 
     /**
-     * Forgets the holds of keys that have ended without a release: a program may leave that to the lease. They stay for
+     * Forgets holds that have ended without a release: a program may leave that to the lease. They stay for
      * a while, so that a late {@code unlock} can report the loss. The search runs when the map has doubled.
      */
-    private void forgetEndedKeys() {
+    private void forgetEnded() {
         long now = System.nanoTime();
         for (LockHold held : current.values()) {
-            if (!held.key().part().isEmpty() && (held.isLost() || held.lease().isAbandoned(now))) {
+            if (held.isForgettable(now)) {
                 held.lose(held.token(), held.isLost() ? held.loss() : LockRequests.LEASE_ENDED);
                 remove(held);
             }

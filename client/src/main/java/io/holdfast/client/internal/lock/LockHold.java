@@ -25,6 +25,7 @@ final class LockHold {
     private final HeldLocks.Key key;
     private final long guardedLock;
     private final boolean owned;
+    private final boolean reentrant;
     private final Session session;
     private final Deque<RemoteLockHandle> handles = new ArrayDeque<>();
     private final HoldLease lease = new HoldLease();
@@ -40,10 +41,11 @@ final class LockHold {
      * @param owned whether the lock is released when the session ends
      * @param session the session of the grant
      */
-    LockHold(HeldLocks.Key key, long guardedLock, boolean owned, long token, Session session) {
+    LockHold(HeldLocks.Key key, long guardedLock, boolean owned, boolean reentrant, long token, Session session) {
         this.key = key;
         this.guardedLock = guardedLock;
         this.owned = owned;
+        this.reentrant = reentrant;
         this.token = token;
         this.session = session;
     }
@@ -103,6 +105,14 @@ final class LockHold {
 
     private boolean isGranted() {
         return phase == Phase.HELD && !isLost();
+    }
+
+    /**
+     * Returns whether the hold has ended without a release, and the client may forget it. An {@code unlock} of a lock that
+     * is not reentrant needs its hold: without it, the call would release the grant of another thread.
+     */
+    boolean isForgettable(long now) {
+        return (reentrant && lease.isAbandoned(now)) || (!key.part().isEmpty() && isLost());
     }
 
     /** Returns whether the owner may hold the lock, and has not begun to release its last hold. */

@@ -240,7 +240,8 @@ final class LockRequests {
     }
 
     private LockHold held(long tag, long idOfKey, long token, Session session) {
-        return heldLocks.join(new LockHold(holdOf(tag), key.isEmpty() ? object.id() : idOfKey, owned, token, session));
+        return heldLocks.join(
+                new LockHold(holdOf(tag), key.isEmpty() ? object.id() : idOfKey, owned, reentrant, token, session));
     }
 
     /** Changes the lease of the caller's grant. */
