@@ -31,7 +31,7 @@ public final class RunOnce {
     private static boolean runOnce(HoldfastClient client, String name, Instant planned, Runnable job)
             throws InterruptedException {
         SharedDict<Instant, Boolean> finished = client.dict("jobs/" + name + "/finished", Instant.class, Boolean.class);
-        try (LockHandle held = client.lock("jobs/" + name).acquire()) {
+        try (LockHandle held = client.locks("jobs").get(name).acquire()) {
             if (finished.containsKey(planned)) {
                 return false;
             }

@@ -34,6 +34,9 @@ class RulesTest {
             stale-age | stale-read | 3-3 r run/leader:n1(2) note; 3-4 a add=2 | 6-6 b stale(1,2500) note | 6-6 b stale(1,1000) note
             mutual-exclusion | lock | 1-2 a acquire; 1-4 b acquire; 6-6 b held note | 3-3 a held note | 5-5 a held note
             mutual-exclusion | rlock | 1-2 a acquire=7,7 | 3-4 a reenter(7,1)=7 | 3-4 a reenter(7,1)=0
+            mutual-exclusion | lock-table | 1-2 a acquire; 1-4 b acquire; 6-6 b held note | 3-3 a held note | 5-5 a held note
+            lease-end | leased-lock | 1-2 a acquire(9000); 1-4 b acquire(9000); 6-6 b held note | 3-3 a held note | 5-5 a held note
+            lease-end | leased-lock | 1-2 a acquire(9000); 3-4 a extend(2000) | 5-5 a held note | 7-7 a held note
             lock-order | lock | 1-4 a acquire=7,5 | 1-6 b acquire=8,6 | 1-6 b acquire=8,4
             lock-order | lock | 1-4 a acquire=7,5 | 3-6 b acquire=6,4 | 5-6 b acquire=6,4
             fencing | lock | 1-2 a write(7,1) | 3-4 b write(8,2) | 3-4 b write(8,1)

@@ -90,7 +90,8 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
         if (!(found instanceof LockTableInfo table)) {
             throw wrongKind(found, "a lock table for --key");
         }
-        return client.locks(name, new RLockOptions(table.lockDelay(), table.onDeadlock())).get(key);
+        return client.locks(name, new RLockOptions(table.lockDelay(), table.onDeadlock()))
+                .get(key);
     }
 
     final CommandFailedException wrongKind(ObjectInfo found, String needed) {

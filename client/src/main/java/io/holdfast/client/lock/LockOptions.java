@@ -8,7 +8,7 @@ import java.time.Duration;
  * parameters, it gets an {@link io.holdfast.client.errors.ObjectMismatchException}.
  *
  * <pre>{@code
- * SharedLock lock = client.lock("jobs/7", LockOptions.DEFAULT.lockDelay(Duration.ofSeconds(5)));
+ * SharedLock lock = client.lock("report", LockOptions.DEFAULT.lockDelay(Duration.ofSeconds(5)));
  * }</pre>
  *
  * @param owned whether the session that acquires the lock owns it. Only that session can release the lock, and its end

@@ -19,8 +19,8 @@ class LockLeaseTest {
                 c rlock.acquire R            | -
                 tick 4s                      | -
                 tick 1s                      | b granted #2 for 2000ms after 5000ms
-                a rlock.release R #1         | a refused HELD_BY_ANOTHER
-                a rlock.acquire R 0 if R#1   | a refused STALE_TOKEN
+                a rlock.release R #1         | a HELD_BY_ANOTHER
+                a rlock.acquire R 0 if R#1   | a STALE_TOKEN
                 tick 2s                      | c granted #3
                 tick 100s                    | -
                 c rlock.release R #3         | c ok
@@ -44,18 +44,18 @@ class LockLeaseTest {
     void extend_replacesTheEnd_forTheHolderOnly() {
         script.play("""
                 a open L lock                | a created
-                a lock.extend L 5s           | a refused NOT_HELD
+                a lock.extend L 5s           | a NOT_HELD
                 a lock.acquire L             | a granted #1
                 b lock.acquire L             | -
-                b lock.extend L 5s           | b refused HELD_BY_ANOTHER
-                a lock.extend L 0            | a refused INVALID_ARGUMENT
+                b lock.extend L 5s           | b HELD_BY_ANOTHER
+                a lock.extend L 0            | a INVALID_ARGUMENT
                 a lock.extend L 2s #1        | a ok
                 tick 1s                      | -
                 a lock.extend L 9s           | a ok
                 tick 5s                      | -
                 a lock.extend L 1s           | a ok
                 tick 1s                      | b granted #2
-                b lock.extend L 5s #1        | b refused NOT_HELD
+                b lock.extend L 5s #1        | b NOT_HELD
                 """);
     }
 
@@ -68,7 +68,7 @@ class LockLeaseTest {
                 a lock.acquire L lease=2s    | a granted #2 for 2000ms after 0ms
                 b lock.acquire L             | -
                 tick 2s                      | -
-                a lock.release L             | a refused NOT_HELD
+                a lock.release L             | a NOT_HELD
                 tick 3s                      | b granted #3
                 """);
     }

@@ -67,14 +67,14 @@ class LockTableTest {
         script.play("a open T lock_table 3s | a created");
         Map<String, Integer> before = rows(script.view());
         script.play("""
-                a lock_table.release T x           | a refused NOT_HELD
-                a lock_table.extend T x 1s         | a refused NOT_HELD
+                a lock_table.release T x           | a NOT_HELD
+                a lock_table.extend T x 1s         | a NOT_HELD
                 a lock_table.force T x             | a forced-free
                 a lock_table.acquire T x           | a granted #1
                 a lock_table.acquire T x           | a granted #1 x2
                 b lock_table.acquire T y           | b granted #2
                 b lock_table.acquire T x 0         | b timed-out
-                b lock_table.release T x           | b refused HELD_BY_ANOTHER
+                b lock_table.release T x           | b HELD_BY_ANOTHER
                 b lock_table.acquire T x           | -
                 a lock_table.release T x           | a ok
                 a lock_table.release T x           | b granted #3, a ok
@@ -124,7 +124,7 @@ class LockTableTest {
                 a lock_table.acquire T x lease=9s  | a granted #1 for 9000ms after 0ms
                 b lock_table.acquire T x           | -
                 a delete T                         | a true
-                tick 0                             | b refused OBJECT_DELETED
+                tick 0                             | b OBJECT_DELETED
                 """);
         assertThat(rows(script.view())).isEqualTo(before);
     }
@@ -149,7 +149,10 @@ class LockTableTest {
                 .isEqualTo("lock-key-bytes");
         LockTableRow nearlyFull =
                 LockTableRow.newBuilder().setKeys(Limits.KEYS_PER_TABLE - 1).build();
-        script.change(context -> context.write(LockKeys.TABLES, script.object("T"), nearlyFull));
+        script.change(context -> {
+            context.rows().setVersion(ClusterVersions.LATEST);
+            context.write(LockKeys.TABLES, script.object("T"), nearlyFull);
+        });
         String longest = "k".repeat(Limits.LOCK_KEY_BYTES);
         assertThat(acquire("a", longest).hasDone()).isTrue();
         assertThat(acquire("a", "x").getRefused().getBound()).isEqualTo("keys-per-table");
@@ -185,6 +188,6 @@ class LockTableTest {
 
     @Test
     void table_needsItsClusterVersion() {
-        new Script().version(ClusterVersions.LOCK_TABLES - 1).play("a open T lock_table | a refused UNSUPPORTED");
+        new Script().version(ClusterVersions.LOCK_TABLES - 1).play("a open T lock_table | a UNSUPPORTED");
     }
 }

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.contract.lock;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Counts the objects that an object keeps, through Holdfast's classes, collections and arrays. The size of the heap would
+ * not do, because the nodes of a test cluster share it.
+ */
+final class ReachableObjects {
+    private ReachableObjects() {}
+
+    /** Throws {@link java.util.ConcurrentModificationException} if another thread changes a collection meanwhile. */
+    static int count(Object root) throws IllegalAccessException {
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Object> open = new ArrayDeque<>(Set.of(root));
+        while (!open.isEmpty()) {
+            Object next = open.pop();
+            if (seen.add(next)) {
+                Arrays.stream(elements(next)).filter(Objects::nonNull).forEach(open::push);
+                addFields(next, open);
+            }
+        }
+        return seen.size();
+    }
+
+    private static Object[] elements(Object object) {
+        if (object instanceof Map<?, ?> map) {
+            return new Object[] {map.keySet().toArray(), map.values().toArray()};
+        } else if (object instanceof Collection<?> collection) {
+            return collection.toArray();
+        } else if (object instanceof AtomicReference<?> reference) {
+            return new Object[] {reference.get()};
+        }
+        return object instanceof Object[] array ? array : new Object[0];
+    }
+
+    private static void addFields(Object object, Deque<Object> open) throws IllegalAccessException {
+        for (Class<?> type = object.getClass();
+                type.getName().startsWith("io.holdfast.");
+                type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
+                    field.setAccessible(true);
+                    Object value = field.get(object);
+                    if (value != null) {
+                        open.push(value);
+                    }
+                }
+            }
+        }
+    }
+}
