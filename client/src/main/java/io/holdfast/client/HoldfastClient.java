@@ -13,6 +13,7 @@ import io.holdfast.client.internal.command.StaleReads;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.concurrent.Callbacks;
+import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.session.SessionKeeper;
@@ -30,10 +31,13 @@ import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.Changes;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DeleteObject;
+import io.holdfast.protocol.v1.ExpireObject;
 import io.holdfast.protocol.v1.Inspection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -213,6 +217,74 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         DeleteObject.Builder delete = DeleteObject.newBuilder().setName(ObjectOpener.checked(name));
         return executor.execute(
                 new TypedCommand<>(Command.newBuilder().setDelete(delete), reply -> reply.getDecided()));
+    }
+
+    /**
+     * Returns a factory whose objects get a time to live in the command that creates them, so no failure leaves them
+     * without one. An object that already exists keeps the time that it has. See {@link #setTtl} for the rules.
+     *
+     * <pre>{@code
+     * SharedDict<String, Long> progress = client.withTtl(Duration.ofHours(1)).dict("jobs/17/progress");
+     * }</pre>
+     *
+     * <p>Its methods throw {@link IllegalArgumentException} for a kind that cannot expire, and {@link
+     * IllegalStateException} for an object without a name.
+     *
+     * @throws IllegalArgumentException if the time is not positive
+     */
+    public ObjectFactory withTtl(Duration ttl) {
+        return new ExpiringObjects(this, ttlNanos(ttl));
+    }
+
+    /**
+     * Sets or renews the time to live of a name. When it has passed, the cluster {@linkplain #delete deletes} the name.
+     * Using the object does not renew it. The time stops while the cluster has no leader. Needs the right {@code
+     * manage}.
+     *
+     * @return false if the name does not exist
+     * @throws IllegalArgumentException if the time is not positive, or the object is not a value, dict, queue, list,
+     *     namespace, array, event, latch or barrier
+     */
+    public boolean setTtl(String name, Duration ttl) {
+        return executor.execute(expire(name, ExpireObject.newBuilder().setTtlNanos(ttlNanos(ttl))));
+    }
+
+    /** Sets the time to live like {@link #setTtl}, without blocking. */
+    public CompletableFuture<Boolean> setTtlAsync(String name, Duration ttl) {
+        return executor.executeAsync(expire(name, ExpireObject.newBuilder().setTtlNanos(ttlNanos(ttl))));
+    }
+
+    /**
+     * Removes the time to live of a name, if it has one. Needs the right {@code manage}.
+     *
+     * @return false if the name does not exist
+     */
+    public boolean removeTtl(String name) {
+        return executor.execute(expire(name, ExpireObject.newBuilder()));
+    }
+
+    /**
+     * Returns the remaining time to live of a name, or null if it has none.
+     *
+     * @throws io.holdfast.client.errors.NoSuchObjectException if the name does not exist
+     */
+    public @Nullable Duration ttl(String name) {
+        Inspection inspection = executor.query(Inspections.byName(ObjectOpener.checked(name)));
+        return inspection.hasTtlNanos() ? Duration.ofNanos(inspection.getTtlNanos()) : null;
+    }
+
+    private static TypedCommand<Boolean> expire(String name, ExpireObject.Builder expire) {
+        return new TypedCommand<>(
+                Command.newBuilder().setExpire(expire.setName(ObjectOpener.checked(name))),
+                reply -> reply.getDecided());
+    }
+
+    private static long ttlNanos(Duration ttl) {
+        if (ttl.isNegative() || ttl.isZero()) {
+            throw new IllegalArgumentException(
+                    "The time to live is not positive: " + ttl + ". To delete now, use delete.");
+        }
+        return Timeouts.nanos(ttl);
     }
 
     /**

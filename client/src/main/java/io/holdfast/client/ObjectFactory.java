@@ -7,6 +7,8 @@ import io.holdfast.client.codec.Codec;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.dict.SharedSortedDict;
+import io.holdfast.client.election.ElectionOptions;
+import io.holdfast.client.election.SharedElection;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.internal.array.ArrayKind;
 import io.holdfast.client.internal.array.RemoteArray;
@@ -16,6 +18,8 @@ import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.dict.DictKind;
 import io.holdfast.client.internal.dict.RemoteDict;
 import io.holdfast.client.internal.dict.RemoteSortedDict;
+import io.holdfast.client.internal.election.ElectionKind;
+import io.holdfast.client.internal.election.RemoteElection;
 import io.holdfast.client.internal.event.EventKind;
 import io.holdfast.client.internal.event.RemoteEvent;
 import io.holdfast.client.internal.latch.LatchKind;
@@ -60,13 +64,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens shared objects by name, and creates objects without a name. {@link HoldfastClient} is the only subclass.
+ * Opens shared objects by name, and creates objects without a name. {@link HoldfastClient} is such a factory.
  *
  * <p>A method with a name opens the object with this name, and creates it if it does not exist. An existing object must
  * have the same kind and parameters. A method that begins with {@code new} creates an object without a name; see {@link
  * HoldfastClient#drop} for its lifetime.
  */
-public abstract sealed class ObjectFactory permits HoldfastClient {
+public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjects {
     // This file is long because it is the only list of the kinds, with every way to obtain an object. Each method
     // only delegates.
     ObjectFactory() {}
@@ -87,6 +91,7 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
             case BARRIER -> BarrierKind.KIND;
             case EVENT -> EventKind.KIND;
             case LATCH -> LatchKind.KIND;
+            case ELECTION -> ElectionKind.KIND;
             case VALUE -> ValueKind.KIND;
             case DICT -> DictKind.KIND;
             case QUEUE -> QueueKind.KIND;
@@ -217,6 +222,21 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Opens a barrier with an action and a timeout. */
     public SharedBarrier barrier(String name, int parties, Runnable action, Duration timeout) {
         return RemoteBarrier.open(named(name), parties, action, timeout);
+    }
+
+    /** Opens an election with default options, whose candidates have texts as values. */
+    public SharedElection<String> election(String name) {
+        return election(name, String.class);
+    }
+
+    /** Opens an election with default options, whose candidates have values of this type. */
+    public <V> SharedElection<V> election(String name, Class<V> values) {
+        return election(name, codec(values), ElectionOptions.DEFAULT);
+    }
+
+    /** Opens an election whose values are converted with this codec. */
+    public <V> SharedElection<V> election(String name, Codec<V> values, ElectionOptions options) {
+        return RemoteElection.open(named(name), options, values);
     }
 
     /** Opens an event. The flag of a new event is not set. */
@@ -401,6 +421,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient {
     /** Creates a barrier with an action. */
     public SharedBarrier newBarrier(int parties, Runnable action) {
         return RemoteBarrier.open(anonymous(), parties, action, null);
+    }
+
+    /** Creates an election like {@link #election(String)}. */
+    public SharedElection<String> newElection() {
+        return newElection(codec(String.class), ElectionOptions.DEFAULT);
+    }
+
+    /** Creates an election whose values are converted with this codec. */
+    public <V> SharedElection<V> newElection(Codec<V> values, ElectionOptions options) {
+        return RemoteElection.open(anonymous(), options, values);
     }
 
     /** Creates an event whose flag is not set. */

@@ -109,6 +109,8 @@ public final class Limits {
     public static final int KEY_BYTES = 64 << 10;
     /** Maximum size of the key prefix of a watch, in bytes of UTF-8. */
     public static final int KEY_PREFIX_BYTES = 512;
+    /** Maximum size of the encoded value of a candidate in an election, in bytes. */
+    public static final int CANDIDATE_BYTES = 4 << 10;
     /** Maximum size of a frame of a session's stream, in bytes. */
     public static final int FRAME_BYTES = 3 << 20;
 

@@ -27,6 +27,7 @@ import io.holdfast.statemachine.event.EventMachine;
 import io.holdfast.statemachine.latch.LatchMachine;
 import io.holdfast.statemachine.list.ListMachine;
 import io.holdfast.statemachine.lock.ConditionMachine;
+import io.holdfast.statemachine.lock.ElectionMachine;
 import io.holdfast.statemachine.lock.LockMachine;
 import io.holdfast.statemachine.lock.LockTableMachine;
 import io.holdfast.statemachine.namespace.NamespaceMachine;
@@ -60,6 +61,7 @@ public final class Kinds implements KindRegistry {
     private final ListMachine list = new ListMachine();
     private final NamespaceMachine namespace = new NamespaceMachine();
     private final ArrayMachine array = new ArrayMachine();
+    private final ElectionMachine election = new ElectionMachine(lock);
 
     @Override
     public KindMachine of(Kind kind) {
@@ -71,6 +73,7 @@ public final class Kinds implements KindRegistry {
             case KIND_BARRIER -> barrier;
             case KIND_EVENT -> event;
             case KIND_LATCH -> latch;
+            case KIND_ELECTION -> election;
             case KIND_QUEUE -> queue;
             case KIND_VALUE -> value;
             case KIND_DICT -> dict;
@@ -100,6 +103,7 @@ public final class Kinds implements KindRegistry {
             case BARRIER -> Kind.KIND_BARRIER;
             case EVENT -> Kind.KIND_EVENT;
             case LATCH -> Kind.KIND_LATCH;
+            case ELECTION -> Kind.KIND_ELECTION;
             case QUEUE -> Kind.KIND_QUEUE;
             case VALUE -> Kind.KIND_VALUE;
             case DICT -> Kind.KIND_DICT;
@@ -123,6 +127,7 @@ public final class Kinds implements KindRegistry {
                         context -> context.objects().create(command.getCreate()));
             case DELETE ->
                 general(context -> context.objects().delete(command.getDelete().getName()));
+            case EXPIRE -> general(context -> context.objects().expiry().set(command.getExpire()));
             case DROP ->
                 general(context -> context.objects()
                                 .drop(new ObjectId(command.getDrop().getObject())))
@@ -169,6 +174,11 @@ public final class Kinds implements KindRegistry {
                 var it = command.getLatch();
                 yield write(it.getOperationCase(), it.getObject(), SMALL, context -> latch.apply(context, it));
             }
+            case ELECTION -> {
+                var it = command.getElection();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> election.apply(context, it))
+                        .givingBackIf(it.hasResign());
+            }
             case QUEUE -> {
                 var it = command.getQueue();
                 yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> queue.apply(context, it))
@@ -210,6 +220,10 @@ public final class Kinds implements KindRegistry {
             case LATCH -> {
                 var it = query.getLatch();
                 yield read(it.getQuestionCase(), it.getObject(), SMALL, context -> latch.answer(context, it));
+            }
+            case ELECTION -> {
+                var it = query.getElection();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> election.answer(context, it));
             }
             case QUEUE -> {
                 var it = query.getQueue();

@@ -97,6 +97,9 @@ final class QueryHandler {
                 .setParameters(row.getParameters())
                 .setCreated(object.value())
                 .addAllFeeds(Feeds.inspect(context, row.getName()));
+        if (row.getDeadline() != 0) {
+            inspection.setTtlNanos(Math.max(0, row.getDeadline() - context.now()));
+        }
         ReadContext visible =
                 new ReadContext(check.viewForInspection(object.value()), context.now(), context.revision());
         if (query.getKey().isEmpty()) {

@@ -4,6 +4,7 @@ package io.holdfast.statemachine;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.DropHandle;
+import io.holdfast.protocol.v1.ExpireObject;
 import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
@@ -38,6 +39,11 @@ final class KindDsls {
                                 .setObject(script.object(rest.get(0)).value()));
             case "delete" -> Script.deleting(rest.get(0));
             case "subscribe" -> Watcher.subscribing(rest.get(0));
+            case "ttl" -> {
+                ExpireObject.Builder expire = ExpireObject.newBuilder().setName(rest.get(0));
+                yield Command.newBuilder()
+                        .setExpire(rest.size() > 1 ? expire.setTtlNanos(Script.nanos(rest.get(1))) : expire);
+            }
             case "cancel" -> Script.cancelling(Long.parseLong(rest.get(0)));
             default -> {
                 String[] verb = words.get(0).split("\\.", 2);

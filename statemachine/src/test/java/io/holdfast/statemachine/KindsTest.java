@@ -42,7 +42,13 @@ class KindsTest {
     @Test
     void onlyReleases_mayGiveBack() {
         assertThat(commandsThat(Call::mayGiveBack))
-                .containsExactly("barrier.action_done", "lock.release", "queue.ack", "queue.nack", "semaphore.release");
+                .containsExactly(
+                        "barrier.action_done",
+                        "election.resign",
+                        "lock.release",
+                        "queue.ack",
+                        "queue.nack",
+                        "semaphore.release");
     }
 
     @Test

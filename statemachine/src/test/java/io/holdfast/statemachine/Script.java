@@ -59,7 +59,8 @@ import java.util.stream.Stream;
  * <p>A session opens with its first command. {@code #1} is the first token in the script. {@code if L#1} behind a
  * command is a guard, and {@code ack 1,2} acknowledges outcomes. {@code a received 1,2} acknowledges them without a
  * command. {@code a create X lock} creates an anonymous object, which the script calls X. {@code a drop X} drops the
- * handle to it. Other lines are {@code tick 5s}, {@code close a}, {@code expire a b} and {@code restart}.
+ * handle to it. {@code a ttl D 5s} sets the time to live of a name, and {@code a ttl D} removes it. Other lines are
+ * {@code tick 5s}, {@code close a}, {@code expire a b} and {@code restart}.
  */
 public final class Script {
     public static final long SECOND = 1_000_000_000L;

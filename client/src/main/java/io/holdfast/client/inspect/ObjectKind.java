@@ -18,5 +18,6 @@ public enum ObjectKind {
     ARRAY,
     /** A kind that this client does not support, because the cluster is newer. */
     UNKNOWN,
-    LOCK_TABLE
+    LOCK_TABLE,
+    ELECTION
 }

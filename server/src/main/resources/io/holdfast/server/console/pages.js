@@ -72,6 +72,7 @@ const SUMMARIES = {
   lock: state => state.held ? 'held' : state.closed_nanos > 0 ? 'closed (lock delay)' : 'free',
   rlock: state => state.held ? `held ${state.hold_count} times` : 'free',
   lock_table: state => `${count(state.keys_total)} keys in use`,
+  election: state => state.held ? 'has a leader' : state.closed_nanos > 0 ? 'closed (lock delay)' : 'no leader',
   semaphore: state => `${count(state.available)} permits available`,
   queue: state => `${count(state.size)} items, ${count(state.delivered)} delivered`,
   barrier: state => state.broken ? 'broken' : `round ${state.round}`,
@@ -145,6 +146,7 @@ async function objectPage({api, cluster, parameters}) {
   return [
     title(name),
     facts([['Kind', kindOf(object)], ['Id', object.object], ['State', summaryOf(object)],
+      ...object.ttl_nanos ? [['Time to live', duration(object.ttl_nanos)]] : [],
       ...state.held ? [['Fencing token', [`${state.token} `, release()]]] : []]),
     ...object.lock_table ? keysOf(state, cluster) : [],
     heading('Holders'),

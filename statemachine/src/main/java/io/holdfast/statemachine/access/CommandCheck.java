@@ -54,6 +54,11 @@ public record CommandCheck(ObjectRights rights) {
             return policy.denial(
                     user, Right.RIGHT_MANAGE, quoted(command.getDelete().getName()));
         }
+        if (command.hasExpire()
+                && !policy.allows(user, Right.RIGHT_MANAGE, command.getExpire().getName())) {
+            return policy.denial(
+                    user, Right.RIGHT_MANAGE, quoted(command.getExpire().getName()));
+        }
         return null;
     }
 

@@ -351,7 +351,9 @@ public final class EntryApplier {
         String task = "timer of " + timer.object() + " with ticket " + timer.ticket();
         if (!context.attempt(task, () -> expire(timer))) {
             context.timers().disarm(timer.deadline(), timer.object(), timer.ticket());
-            if (timer.ticket() != 0) {
+            if (timer.ticket() == ObjectExpiry.TICKET) {
+                context.objects().expiry().clearDeadline(timer.object());
+            } else if (timer.ticket() != 0) {
                 context.waiters().clearTimeout(timer.object(), timer.ticket());
             }
         }
@@ -368,6 +370,8 @@ public final class EntryApplier {
             } else if (KeyLocks.find(rows, object.value()) == null) { // a sweep removes the keys of a deleted table
                 throw new IllegalStateException("the deleted " + object + " has a timer");
             }
+        } else if (timer.ticket() == ObjectExpiry.TICKET) {
+            context.objects().expiry().onTimer(object);
         } else {
             Waiter waiter = context.waiters().waiter(object, timer.ticket());
             context.waiters().end(waiter, Waiter.End.TIMED_OUT);

@@ -38,9 +38,16 @@ public final class ObjectRegistry {
     private static final Parser<Parameters> KNOWN = DiscardUnknownFieldsParser.wrap(Parameters.parser());
 
     private final ApplyContext context;
+    private final ObjectExpiry expiry;
 
     ObjectRegistry(ApplyContext context) {
         this.context = context;
+        this.expiry = new ObjectExpiry(context);
+    }
+
+    /** Returns the times to live of names. */
+    public ObjectExpiry expiry() {
+        return expiry;
     }
 
     /** Returns the row of the object; null if there is no such object. */
@@ -76,9 +83,13 @@ public final class ObjectRegistry {
         if (kind == Kind.KIND_UNSPECIFIED || !areKnown(command.getParameters())) {
             return unsupportedParameters("'" + name + "'");
         }
+        CommandOutcome noTtl = command.hasTtlNanos() ? expiry.refusal(name, kind, command.getTtlNanos()) : null;
+        if (noTtl != null) {
+            return noTtl;
+        }
         NameRow bound = context.rows().get(Tables.NAMES, Tables.NAMES.key(name));
         return bound == null
-                ? create(name, kind, command.getParameters())
+                ? create(name, kind, command.getParameters(), command.getTtlNanos())
                 : reopen(new ObjectId(bound.getObject()), name, kind, command.getParameters());
     }
 
@@ -176,7 +187,7 @@ public final class ObjectRegistry {
         return refusal;
     }
 
-    private CommandOutcome create(String name, Kind kind, Parameters parameters) {
+    private CommandOutcome create(String name, Kind kind, Parameters parameters, long ttlNanos) {
         ObjectId object = new ObjectId(context.revision());
         CommandOutcome refusal =
                 createRows(kind, parameters, ObjectRow.newBuilder().setName(name));
@@ -185,6 +196,11 @@ public final class ObjectRegistry {
         }
         NameRow bound = NameRow.newBuilder().setObject(object.value()).build();
         context.rows().insert(Tables.NAMES, Tables.NAMES.key(name), bound);
+        if (ttlNanos != 0) {
+            ObjectRow.Builder row = require(context.rows(), object).toBuilder();
+            expiry.arm(object, row, ttlNanos);
+            context.rows().update(Tables.OBJECTS, key(object), row.build());
+        }
         if (context.feeds().covers(name)) {
             context.events().record(object, event -> event.setCreated(ObjectCreated.getDefaultInstance()));
             context.machine(kind).recordInitialState(context, object);
@@ -228,7 +244,7 @@ public final class ObjectRegistry {
         ObjectId object = new ObjectId(bound.getObject());
         ObjectRow row = require(context.rows(), object);
         context.machine(row.getKind()).nameDeleted(context, object);
-        ObjectRow.Builder unnamed = row.toBuilder().clearName();
+        ObjectRow.Builder unnamed = expiry.disarm(object, row.toBuilder()).clearName();
         if (context.version() >= ClusterVersions.ACCESS_CONTROL) {
             unnamed.setFormerName(name);
         }
@@ -275,7 +291,7 @@ public final class ObjectRegistry {
     }
 
     /** Returns the kind as people write it: {@code lock}, {@code dict}. */
-    private static String withArticle(Kind kind) {
+    static String withArticle(Kind kind) {
         String text = text(kind);
         return ("aeiou".indexOf(text.charAt(0)) < 0 ? "a " : "an ") + text;
     }

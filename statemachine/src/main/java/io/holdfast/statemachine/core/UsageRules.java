@@ -2,6 +2,8 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.Reply;
@@ -61,6 +63,8 @@ final class UsageRules {
     private static final int LEAST_VALUE_BYTES = 16;
     /** Cells of the first chunk of an array. They count from its creation, so a short array never grows. */
     private static final int FIRST_CELLS = 1_024;
+    /** Size up to which the value of a candidate has no usage, so that a low disk or a quota stops no election. */
+    private static final int FREE_CANDIDATE_BYTES = 256;
 
     private UsageRules() {}
 
@@ -83,7 +87,8 @@ final class UsageRules {
         } else if (row instanceof ArrayRow array) {
             return Long.BYTES * Math.min(array.getLength(), FIRST_CELLS);
         } else if (row instanceof ObjectRow object) {
-            return OBJECT_BYTES + ObjectRights.nameOf(object).getBytes(StandardCharsets.UTF_8).length;
+            long leader = object.getKind() == Kind.KIND_ELECTION ? Limits.CANDIDATE_BYTES : 0;
+            return OBJECT_BYTES + leader + ObjectRights.nameOf(object).getBytes(StandardCharsets.UTF_8).length;
         }
         return 0;
     }
@@ -98,6 +103,9 @@ final class UsageRules {
     }
 
     private static long parked(WaiterRow waiter) {
+        if (waiter.hasCandidate()) {
+            return Math.max(0, waiter.getCandidate().getSerializedSize() - FREE_CANDIDATE_BYTES);
+        }
         long bytes = waiter.getList().getRepeat().getTimes() > 1 ? ELEMENT_BYTES : 0; // it is going to grow
         for (Value value : ParkedValues.of(waiter)) {
             bytes += bytes(value);

@@ -238,7 +238,8 @@ public final class ConditionMachine extends TypedMachine<ConditionRow, Condition
     @Override
     public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         ObjectId lock = new ObjectId(parameters.getCondition().getLock());
-        if (LockOwnership.find(context.rows(), lock) == null) {
+        LockRow row = LockOwnership.find(context.rows(), lock);
+        if (row == null || row.getElection()) {
             return context.objects().missing(lock, Kind.KIND_LOCK);
         }
         Refusal refusal = context.references().refusal(lock);

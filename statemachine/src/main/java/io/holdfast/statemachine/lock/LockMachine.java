@@ -49,6 +49,9 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         if (command.getKey().isEmpty() && KeyLocks.isDeleted(context.rows(), lock)) {
             return context.objects().missing(object, Kind.KIND_LOCK);
         }
+        if (lock.getElection() && !command.hasForceRelease()) {
+            return context.objects().missing(object, Kind.KIND_LOCK);
+        }
         return switch (command.getOperationCase()) {
             case ACQUIRE -> acquire(context, object, lock, command.getAcquire());
             case RELEASE -> release(context, object, lock, command.getRelease());
@@ -63,7 +66,7 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         LockOwnership.write(context, object, lock);
     }
 
-    private CommandOutcome acquire(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
+    CommandOutcome acquire(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command) {
         if (lock.getReentrant()
                 && LockOwnership.isHolder(lock, context.session().value(), command.getOwnerTag())) {
             return acquireAgain(context, object, lock, command.getLeaseNanos());

@@ -184,7 +184,10 @@ final class LockOwnership {
         context.nextRevision();
         WaiterRow row = first.row();
         int holds = row.hasCondition() ? row.getCondition().getHolds() : 1;
-        LockRow granted = grant(context, object, lock, first.session(), row.getTag(), holds);
+        LockRow next = row.hasCandidate()
+                ? lock.toBuilder().setProclaimed(row.getCandidate()).build()
+                : lock;
+        LockRow granted = grant(context, object, next, first.session(), row.getTag(), holds);
         granted = LockLeases.set(context, object, granted, row.getLease());
         CommandOutcome outcome = row.hasCondition()
                 ? woken(context, object, granted, row)
@@ -236,7 +239,8 @@ final class LockOwnership {
                                     .setToken(lock.getToken())
                                     .setSession(lock.getSession()));
         }
-        return LockLeases.remove(context, object, lock).toBuilder()
+        LockRow ended = lock.getElection() ? ElectionMachine.endTerm(context, object, lock) : lock;
+        return LockLeases.remove(context, object, ended).toBuilder()
                 .setToken(FREE)
                 .clearSession()
                 .clearTag()

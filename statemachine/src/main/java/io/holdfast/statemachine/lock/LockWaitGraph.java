@@ -90,7 +90,7 @@ public final class LockWaitGraph {
         View view = context.view();
         ObjectId object = new ObjectId(parked.getObject());
         LockRow lock = LockOwnership.find(view, object);
-        if (lock == null || LockOwnership.isFree(lock) || !LockOwnership.isOwned(lock)) {
+        if (lock == null || lock.getElection() || LockOwnership.isFree(lock) || !LockOwnership.isOwned(lock)) {
             return Optional.empty();
         }
         WaiterRow waiter = view.require(Tables.WAITERS, Tables.WAITERS.key(object.value(), parked.getTicket()));

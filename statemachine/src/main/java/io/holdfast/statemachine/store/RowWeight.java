@@ -10,6 +10,7 @@ import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictExpiryRow;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
+import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.NamespaceAttributeRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.ValueRow;
@@ -54,6 +55,9 @@ final class RowWeight {
         }
         if (row instanceof NamespaceAttributeRow attribute) {
             return values(attribute.getValue());
+        }
+        if (row instanceof LockRow lock) {
+            return lock.hasProclaimed() ? values(lock.getProclaimed()) : 0;
         }
         return row instanceof ValueRow value ? values(value.getValue()) : 0;
     }

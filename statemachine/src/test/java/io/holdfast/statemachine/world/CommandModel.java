@@ -72,6 +72,7 @@ final class CommandModel {
         switch (command.getOperationCase()) {
             case OPEN -> world.lives.open(command.getOpen());
             case DELETE -> world.lives.delete(command.getDelete().getName());
+            case EXPIRE -> world.expiry.apply(command.getExpire());
             case CANCEL -> cancel(command.getCancel().getSequence());
             case CREATE -> world.lives.create(command.getCreate());
             case DROP -> world.lives.drop(command.getDrop().getObject());

@@ -54,6 +54,9 @@ final class KindGenerators {
         if (!command.getLock().getKey().isEmpty()) {
             return kind == Kind.KIND_LOCK_TABLE;
         }
+        if (kind == Kind.KIND_ELECTION && command.getLock().hasForceRelease()) {
+            return true;
+        }
         return KindClasses.kind(command.getOperationCase().name()) == (kind == Kind.KIND_RLOCK ? Kind.KIND_LOCK : kind);
     }
 

@@ -40,6 +40,10 @@ final class ObjectLifecycle {
         }
         Kind kind = KindGenerators.kind(open.getParameters());
         KindGenerator generator = KindGenerators.of(kind);
+        if (open.hasTtlNanos() && !ExpiryModel.isValid(kind, open.getTtlNanos())) {
+            world.refused(RefusalCode.INVALID_ARGUMENT);
+            return;
+        }
         ObjectModel bound = world.names.get(name);
         if (bound != null) {
             reopen(bound, kind, generator, open);
@@ -49,6 +53,7 @@ final class ObjectLifecycle {
         if (object != null) {
             object.name = name;
             world.names.put(name, object);
+            world.expiry.set(object, open.getTtlNanos());
         }
     }
 
@@ -94,13 +99,19 @@ final class ObjectLifecycle {
     }
 
     void delete(String name) {
+        world.decided(unbind(name));
+    }
+
+    /** Removes a name, and returns whether it existed. */
+    boolean unbind(String name) {
         ObjectModel bound = world.names.remove(name);
         if (bound != null) {
             bound.name = null;
+            world.expiry.set(bound, 0);
             bound.nameDeleted(world);
             settle(bound);
         }
-        world.decided(bound != null);
+        return bound != null;
     }
 
     void retain(long object) {

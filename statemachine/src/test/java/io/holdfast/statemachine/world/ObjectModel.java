@@ -28,6 +28,8 @@ public abstract class ObjectModel {
     String name;
 
     long references;
+    /** Time at which the name is deleted; 0 if it has no time to live. */
+    long deadline;
 
     protected ObjectModel(long id, Kind kind, Parameters parameters) {
         this.id = id;

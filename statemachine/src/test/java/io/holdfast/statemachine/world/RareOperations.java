@@ -27,6 +27,7 @@ public final class RareOperations {
         KindGenerators.all().forEach(kind -> kind.appendRare(this));
         lockAndCondition();
         barrier();
+        expiry();
         refusals();
         longList();
         quotas();
@@ -102,6 +103,11 @@ public final class RareOperations {
                 + run.getBarrier().getRunAction().getRound() + " } }");
         done(barrier + " reset {} }");
         done(barrier + " abort {} }");
+    }
+
+    private void expiry() {
+        done("open { name: 'rare/expiring' parameters { dict {} } ttl_nanos: 1000000000 }");
+        done("expire { name: 'rare/expiring' ttl_nanos: 1 }");
     }
 
     /** The leader writes a refusal in place of a command that it does not admit. */
@@ -226,6 +232,11 @@ public final class RareOperations {
     /** Applies a command in protobuf's text format, which must not be refused. */
     public Reply done(String command) {
         return done(session, command);
+    }
+
+    /** Applies a command in protobuf's text format, which must wait. */
+    public void parks(String command) {
+        assertThat(log.send(session, command)).as(command).isEqualTo(Outcome.getDefaultInstance());
     }
 
     private Reply done(long by, String command) {

@@ -306,6 +306,7 @@ final class RowsCheck {
                 model.references,
                 row);
         model.check(view, world);
+        unless(row.getDeadline() == model.deadline, Invariant.TIMERS, "%s expires at %s", row, model.deadline);
     }
 
     /** Returns the number of waiters of a deleted object. */
@@ -329,7 +330,7 @@ final class RowsCheck {
             boolean isRight = deadline == alarm.deadline()
                     && object == alarm.object()
                     && (wait == null
-                            ? ticket == 0
+                            ? ticket == alarm.order()
                             : waiter != null
                                     && waiter.getSession() == wait.session()
                                     && waiter.getSequence() == wait.sequence());

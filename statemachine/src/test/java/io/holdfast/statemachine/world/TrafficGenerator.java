@@ -282,6 +282,9 @@ final class TrafficGenerator {
                     ? Command.newBuilder()
                     : Command.newBuilder().setRefused(Refusal.newBuilder().setCode(RefusalCode.TOO_LARGE));
         }
+        if (throwOf < 18) {
+            return ExpiryModel.command(random, name(random.pick(KindGenerators.WEIGHTED)));
+        }
         Command.Builder duty = random.oneIn(3) ? duty(client.session) : null;
         if (duty != null) {
             return duty;
@@ -334,10 +337,10 @@ final class TrafficGenerator {
         String name = random.oneIn(50)
                 ? random.oneIn(2) ? "" : "~1"
                 : name(random.oneIn(15) ? random.pick(KindGenerators.WEIGHTED) : kind);
-        return Command.newBuilder()
-                .setOpen(OpenObject.newBuilder()
-                        .setName(name)
-                        .setParameters(KindGenerators.of(kind).parameters(random, world)));
+        OpenObject.Builder open = OpenObject.newBuilder()
+                .setName(name)
+                .setParameters(KindGenerators.of(kind).parameters(random, world));
+        return Command.newBuilder().setOpen(random.oneIn(8) ? open.setTtlNanos(ExpiryModel.ttl(random)) : open);
     }
 
     private Command.Builder subscribing() {

@@ -131,6 +131,7 @@ public final class UsageRecount {
         long parked = sum(Tables.WAITERS, id, waiter -> {
             long repeat = waiter.row().getList().getRepeat().getTimes() > 1 ? 32 : 0;
             return repeat
+                    + Math.max(0, waiter.row().getCandidate().getSerializedSize() - 256)
                     + ParkedValues.of(waiter.row()).stream()
                             .mapToLong(UsageRecount::element)
                             .sum();
@@ -169,6 +170,7 @@ public final class UsageRecount {
                                 chunk -> chunk.key().number(1) == 0
                                         ? 0
                                         : 8L * chunk.row().getCellsCount());
+            case KIND_ELECTION -> 4_096;
             default -> 0;
         };
     }

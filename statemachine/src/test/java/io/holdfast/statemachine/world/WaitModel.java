@@ -126,6 +126,8 @@ final class WaitModel {
             world.serving.tellDeleted(deleted, waiter);
         } else if (waiter != null) {
             world.objectOrKey(alarm.object()).timedOut(world, waiter);
+        } else if (alarm.order() == ExpiryModel.ORDER) {
+            world.lives.unbind(world.objects.get(alarm.object()).name());
         } else {
             world.objectOrKey(alarm.object()).onTimer(world);
         }

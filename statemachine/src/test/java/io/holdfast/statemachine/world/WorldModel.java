@@ -47,6 +47,7 @@ public final class WorldModel {
     public final KeyModels keys = new KeyModels(this);
     final TokenModel tokens = new TokenModel();
     final FeedModel feeds = new FeedModel(this);
+    final ExpiryModel expiry = new ExpiryModel(this);
     /** Greatest id of an item of the queues whose names were deleted. */
     public long usedItemId;
 

@@ -19,9 +19,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param executor the executor of the client
  * @param name the name; null for a new object without a name
+ * @param ttlNanos the time to live of a name that is created; 0 for none
  */
 public record ObjectOpener(
-        CommandExecutor executor, @Nullable String name) {
+        CommandExecutor executor, @Nullable String name, long ttlNanos) {
+    /** Creates an opener for an object without a time to live. */
+    public ObjectOpener(CommandExecutor executor, @Nullable String name) {
+        this(executor, name, 0);
+    }
+
     /** Opens or creates the object with these parameters. */
     public ObjectRef open(Parameters.Builder parameters) {
         return name == null ? create(parameters) : open(name, parameters);
@@ -30,6 +36,9 @@ public record ObjectOpener(
     private ObjectRef open(String objectName, Parameters.Builder parameters) {
         OpenObject.Builder open =
                 OpenObject.newBuilder().setName(checked(objectName)).setParameters(parameters);
+        if (ttlNanos != 0) {
+            open.setTtlNanos(ttlNanos);
+        }
         return new ObjectRef(id(() -> Command.newBuilder().setOpen(open)), objectName);
     }
 

@@ -68,6 +68,9 @@ public final class Permissions {
 
     /** Notes an admitted command for the audit log; returns null if the log does not record such a command. */
     public RemovalAudit.@Nullable Removal beginRemoval(Login login, Command command) {
+        if (command.getExpire().hasTtlNanos() && policy().isEnabled()) { // it is a deletion with a delay
+            return removals.begin(login, "Expire", command.getExpire().getName());
+        }
         OptionalLong forced = RemovalAudit.forcedLock(command);
         if (!(command.hasDelete() || forced.isPresent()) || !policy().isEnabled()) {
             return null;
