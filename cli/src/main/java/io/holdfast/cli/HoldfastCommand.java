@@ -20,6 +20,7 @@ import io.holdfast.cli.node.RecoverCommand;
 import io.holdfast.cli.node.RestoreCommand;
 import io.holdfast.cli.node.UpCommand;
 import io.holdfast.cli.object.DeleteCommand;
+import io.holdfast.cli.object.ElectCommand;
 import io.holdfast.cli.object.GetCommand;
 import io.holdfast.cli.object.InspectCommand;
 import io.holdfast.cli.object.LockCommand;
@@ -28,6 +29,7 @@ import io.holdfast.cli.object.QueueCommand;
 import io.holdfast.cli.object.RegisterCommand;
 import io.holdfast.cli.object.ReleaseCommand;
 import io.holdfast.cli.object.SetCommand;
+import io.holdfast.cli.object.TtlCommand;
 import io.holdfast.cli.object.WatchCommand;
 import io.holdfast.cli.security.AuthCommand;
 import io.holdfast.cli.security.GrantCommand;
@@ -96,7 +98,9 @@ import picocli.CommandLine.Model.CommandSpec;
             SetCommand.class,
             DeleteCommand.class,
             RegisterCommand.class,
+            TtlCommand.class,
             LockCommand.class,
+            ElectCommand.class,
             ReleaseCommand.class,
             QueueCommand.class,
             WatchCommand.class,

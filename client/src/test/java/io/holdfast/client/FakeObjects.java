@@ -75,6 +75,9 @@ final class FakeObjects implements AutoCloseable {
         int holds;
 
         boolean set;
+        /** The sequence with which the leader of an election waits for the end of its term; 0 if it does not. */
+        private long termWait;
+
         private Value value = Value.getDefaultInstance();
         final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
         /** The items of a queue. */
@@ -118,6 +121,7 @@ final class FakeObjects implements AutoCloseable {
         for (Thing thing : byId.values()) {
             thing.waiters.removeIf(waiter -> waiter.session() == session);
             if (thing.holder == session) {
+                thing.termWait = 0;
                 free(thing);
             }
         }
@@ -143,6 +147,7 @@ final class FakeObjects implements AutoCloseable {
             }
             case CANCEL -> cancel(session, command);
             case LOCK -> lock(session, command);
+            case ELECTION -> election(session, command);
             case EVENT -> event(session, command);
             case VALUE -> value(session, command, command.getValue());
             case DICT -> dict(session, command, command.getDict());
@@ -266,6 +271,26 @@ final class FakeObjects implements AutoCloseable {
         }
     }
 
+    private void election(FakeCluster.Session session, Command command) {
+        var it = command.getElection();
+        Thing election = byId.get(it.getObject());
+        if (election == null) {
+            refuse(session, command, RefusalCode.OBJECT_DELETED);
+        } else if (it.hasCampaign() && election.token == 0) {
+            grant(election, session, command.getSequence(), revision + 1);
+        } else if (it.hasCampaign()) {
+            park(election, session, command.getSequence(), false, 0);
+        } else if (it.hasAwaitEnd() && it.getAwaitEnd().getToken() == election.token) {
+            session.park(command.getSequence());
+            election.termWait = command.getSequence();
+        } else {
+            acknowledge(session, command);
+            if (it.hasResign() && it.getResign().getToken() == election.token) {
+                free(election);
+            }
+        }
+    }
+
     private void grant(Thing lock, FakeCluster.Session session, long sequence, long ticket) {
         lock.token = ++revision;
         lock.holder = session;
@@ -291,6 +316,10 @@ final class FakeObjects implements AutoCloseable {
     }
 
     void free(Thing lock) {
+        if (lock.termWait != 0) {
+            lock.holder.settle(lock.termWait, acknowledged());
+            lock.termWait = 0;
+        }
         lock.token = 0;
         lock.holder = null;
         passOn(lock);

@@ -5,6 +5,7 @@ import io.holdfast.chaos.history.HistoryRecord;
 import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.client.election.Leadership;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.ResourceExhaustedException;
@@ -115,6 +116,8 @@ record Recorded<T>(T object, String key, Recorder recorder) {
             return List.of(seen.hash());
         } else if (result instanceof LockHandle handle) {
             return List.of(handle.token(), handle.ticket());
+        } else if (result instanceof Leadership<?> term) {
+            return List.of(term.token());
         } else if (result instanceof Delivery<?> delivery) {
             return numbers(Objects.requireNonNull(delivery.value()));
         } else if (result instanceof Collection<?> elements && !(result instanceof SharedObject)) {

@@ -39,6 +39,12 @@ class RulesTest {
             lease-end | leased-lock | 1-2 a acquire(9000); 3-4 a extend(2000) | 5-5 a held note | 7-7 a held note
             lock-order | lock | 1-4 a acquire=7,5 | 1-6 b acquire=8,6 | 1-6 b acquire=8,4
             lock-order | lock | 1-4 a acquire=7,5 | 3-6 b acquire=6,4 | 5-6 b acquire=6,4
+            election-order | election | 1-6 a campaign(1)=7; 2-2 a queued(1) note | 3-9 b campaign(2)=8 | 3-9 b campaign(2)=6
+            election-order | election | 1-6 a campaign(1)=7 | 3-9 b campaign(2)=6 | 3-9 b campaign(2)=7
+            one-leader | election | 1-1 a has-led(7) note; 4-4 b has-led(8) note | 3-3 a leads(7) note | 5-5 a leads(7) note
+            term-callbacks | election | 1-1 a on-elected(1,7) note; 2-2 a on-lost(1,7) note | 3-3 a on-elected(1,8) note | 3-3 a on-elected(1,7) note
+            term-callbacks | election | 1-1 a on-elected(1,7) note | 2-2 a on-lost(1,7) note | 2-2 a closed(1) note
+            fencing | election | 1-2 a write(7,1) | 3-4 a late-write(7) fail | 3-4 a late-write(7)
             fencing | lock | 1-2 a write(7,1) | 3-4 b write(8,2) | 3-4 b write(8,1)
             fencing | lock | 1-2 a write(7,1) | 3-4 a late-write(7) fail | 3-4 a late-write(7)
             failed-try | lock | 1-2 a acquire fail | 3-4 a claims=0 | 3-4 a claims=1

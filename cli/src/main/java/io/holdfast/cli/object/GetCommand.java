@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** Reads shared data. */
 @Command(
         name = "get",
-        description = "Prints a value, an event, a latch, or the content of a dict, namespace, list or array.")
+        description =
+                "Prints a value, an event, a latch, the value of a leader, or the content of a dict, namespace, list or array.")
 public final class GetCommand extends ObjectSubcommand {
     @Parameters(
             index = "1",
@@ -55,6 +56,10 @@ public final class GetCommand extends ObjectSubcommand {
         return switch (found.object().kind()) {
             case VALUE -> ((ValueInfo) found).value();
             case LATCH -> ((LatchInfo) found).count();
+            case ELECTION ->
+                Optional.ofNullable(election(client, found).leader())
+                        .orElseThrow(() -> new CommandFailedException("'" + name + "' has no leader"))
+                        .value();
             case EVENT -> client.event(name).isSet();
             case DICT -> dict(client).copy();
             case NAMESPACE -> client.namespace(name).asMap();

@@ -34,6 +34,9 @@ final class InspectionText {
         if (inspection.getFeedsCount() > 0) {
             lines.put("feeds", list(inspection.getFeedsCount(), inspection.getFeedsList()));
         }
+        if (inspection.hasTtlNanos()) {
+            lines.put("time to live", UnitFormat.seconds(inspection.getTtlNanos()));
+        }
         String head = kind(inspection.getKind()) + " '" + inspection.getName() + "', object "
                 + Long.toUnsignedString(inspection.getObject()) + ", created at revision " + inspection.getCreated();
         return lines.entrySet().stream()

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
@@ -8,15 +10,12 @@ import io.holdfast.client.errors.HoldfastException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.SharedMutex;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Runs a command while it holds a lock, and ends with the exit code of that command.",
             "The command gets the fencing token in HOLDFAST_LOCK_TOKEN. If the lock may be lost, the command and its children get SIGTERM, and the exit code is 76. Signals are passed on to the command."
         })
-public final class LockCommand extends ObjectSubcommand {
+public final class LockCommand extends ProgramSubcommand {
     /** Time between two checks for a forced release, which the cluster does not report to the holder. */
     private static final long CHECK_MILLIS = 500;
 
@@ -52,43 +51,12 @@ public final class LockCommand extends ObjectSubcommand {
                     "Ends with 75 if the lock is not granted in this time, for example 0s or 5m. Default: no limit.")
     private Duration timeout = FOREVER;
 
-    @Option(
-            names = "--kill-after",
-            paramLabel = "DURATION",
-            description = "Time between SIGTERM and SIGKILL. Default: 2s.")
-    private Duration killAfter = Duration.ofSeconds(2);
-
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
             description = "The program and its arguments, after --.")
     private List<String> command = new ArrayList<>();
-
-    private @Nullable SignalRelay signals;
-
-    /** Lets a shutdown interrupt the command, which then stops the program, releases the lock and ends its session. */
-    @Override
-    public Integer call() {
-        Thread caller = Thread.currentThread();
-        CompletableFuture<Boolean> ended = new CompletableFuture<>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            if (!ended.isDone()) {
-                caller.interrupt();
-                ended.join();
-            }
-        }));
-        SignalRelay relay = new SignalRelay(killAfter, this::warn);
-        signals = relay;
-        try (relay) {
-            int code = super.call();
-            return relay.exitCode().orElse(code);
-        } catch (InterruptedException e) {
-            return relay.exitCode().orElse(ExitCode.OK); // the JVM ends with the code of the signal
-        } finally {
-            ended.complete(true);
-        }
-    }
 
     @Override
     int run(HoldfastClient client) throws InterruptedException {
@@ -99,7 +67,7 @@ public final class LockCommand extends ObjectSubcommand {
         }
         CompletableFuture<String> lost = watch(client, held);
         try (held) {
-            OptionalInt code = runChild(held, lost);
+            OptionalInt code = runProgram(command, Objects.requireNonNullElse(key, ""), held.token(), lost);
             if (code.isPresent()) {
                 held.release(); // fails if the lock was lost since the last check
                 return code.getAsInt();
@@ -122,20 +90,6 @@ public final class LockCommand extends ObjectSubcommand {
 
     private String label() {
         return key == null ? name : name + "[" + key + "]";
-    }
-
-    /** Returns the exit code of the program; empty if it was stopped. */
-    private OptionalInt runChild(LockHandle held, CompletableFuture<String> lost) throws InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("HOLDFAST_LOCK_NAME", name);
-        builder.environment().put("HOLDFAST_LOCK_KEY", Objects.requireNonNullElse(key, ""));
-        builder.environment().put("HOLDFAST_LOCK_TOKEN", Long.toString(held.token()));
-        try {
-            return Objects.requireNonNull(signals).start(builder).await(lost);
-        } catch (IOException e) {
-            warn(String.valueOf(e.getMessage()));
-            return OptionalInt.of(ExitCode.NOT_STARTED);
-        }
     }
 
     /** Returns a future that completes with the reason as soon as the lock may be lost. */

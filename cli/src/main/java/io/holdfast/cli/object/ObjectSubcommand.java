@@ -6,6 +6,9 @@ import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.election.ElectionInfo;
+import io.holdfast.client.election.ElectionOptions;
+import io.holdfast.client.election.SharedElection;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.NoSuchObjectException;
 import io.holdfast.client.errors.ObjectMismatchException;
@@ -92,6 +95,14 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
         }
         return client.locks(name, new RLockOptions(table.lockDelay(), table.onDeadlock()))
                 .get(key);
+    }
+
+    /** Opens an existing election with its own options. */
+    final SharedElection<Object> election(HoldfastClient client, ObjectInfo found) {
+        if (!(found instanceof ElectionInfo election)) {
+            throw wrongKind(found, "an election");
+        }
+        return client.election(name, client.codec(Object.class), new ElectionOptions(election.lockDelay()));
     }
 
     final CommandFailedException wrongKind(ObjectInfo found, String needed) {

@@ -2,6 +2,7 @@
 package io.holdfast.cli.object;
 
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.election.ElectionInfo;
 import io.holdfast.client.inspect.ObjectInfo;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "release",
         description = {
-            "Takes a lock away from its holder.",
-            "The holder is not notified, and may continue to work. Only fencing tokens protect against that."
+            "Takes a lock away from its holder, or deposes the leader of an election.",
+            "The holder of a lock is not notified, and may continue to work. Only fencing tokens protect against that."
         })
 public final class ReleaseCommand extends ObjectSubcommand {
     @Option(names = "--force", description = "Accepts this risk. Without it, nothing is changed.")
@@ -28,6 +29,11 @@ public final class ReleaseCommand extends ObjectSubcommand {
             throw usage("the holder may still rely on '" + name + "'; add --force to release it nevertheless");
         }
         ObjectInfo found = client.inspect(name);
+        if (key == null && found instanceof ElectionInfo) {
+            boolean deposed = election(client, found).depose();
+            return print(
+                    "'" + name + (deposed ? "' has lost its leader" : "' had no leader"), Map.of("released", deposed));
+        }
         boolean released = (key == null ? mutex(client, found) : mutex(client, found, key)).forceRelease();
         String label = key == null ? name : name + "[" + key + "]";
         return print("'" + label + (released ? "' was released" : "' was free"), Map.of("released", released));

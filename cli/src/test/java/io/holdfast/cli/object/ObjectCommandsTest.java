@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.election.Leadership;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.SharedLock;
@@ -191,6 +192,43 @@ class ObjectCommandsTest {
                     .startsWith("75 ");
             assertThat(token).exists();
         }
+    }
+
+    @Test
+    void elect_runsTheCommandUntilItIsDeposed_andTheLeaderIsShown() throws Exception {
+        assertThat(run("elect chair", "--", "sh", "-c", "test $HOLDFAST_LOCK_TOKEN -gt 0 && exit 9"))
+                .isEqualTo("9");
+        Leadership<String> first = client.election("chair").campaign("first");
+        assertThat(run("elect chair --timeout 0s", "--", "true")).startsWith("75 ");
+        CompletableFuture<String> second =
+                CompletableFuture.supplyAsync(() -> run("elect chair --value second", "--", "sleep", "100"));
+        first.resign();
+        while (client.election("chair").leader() == null) {
+            assertThat(second).isNotDone();
+        }
+
+        play("""
+                get chair                | 0 second
+                release chair --force    | 0 'chair' has lost its leader
+                get chair                | 1 holdfast: 'chair' has no leader
+                """);
+        assertThat(second.get()).startsWith("76 ");
+    }
+
+    @Test
+    void ttl_isSetShownAndRemoved() {
+        play("""
+                ttl t/job 1h             | 1 holdfast: No object has the name
+                set t/job a b            | 0
+                ttl t/job                | 0 none
+                ttl t/job 0s             | 1 holdfast: The time to live is not positive
+                ttl t/job 1h --remove    | 2
+                ttl t/job 1h             | 0
+                """);
+        assertThat(run("inspect t/job")).contains("time to live: ");
+        assertThat(run("ttl t/job -o json")).contains("ttl_millis");
+        play("ttl t/job --remove | 0 none");
+        assertThat(client.ttl("t/job")).isNull();
     }
 
     @Test

@@ -95,6 +95,12 @@ public final class ElectionMachine extends TypedMachine<LockRow, ElectionCommand
                             + ". Nothing was changed. Campaign again.");
         }
         write(context, object, row.toBuilder().setProclaimed(command.getValue()).build());
+        context.events()
+                .record(
+                        object,
+                        event -> event.getProclaimedBuilder()
+                                .setToken(row.getToken())
+                                .setValue(command.getValue()));
         return CommandOutcome.acknowledged();
     }
 

@@ -211,7 +211,9 @@ final class LockOwnership {
         context.events()
                 .record(
                         home(object, lock),
-                        event -> event.getGrantedBuilder()
+                        event -> (lock.getElection()
+                                        ? event.getGrantedBuilder().setValue(lock.getProclaimed())
+                                        : event.getGrantedBuilder())
                                 .setKey(lock.getKey())
                                 .setToken(context.revision())
                                 .setSession(session.value()));

@@ -258,6 +258,11 @@ final class ElectionModel extends ObjectModel {
     }
 
     @Override
+    public Object watched() {
+        return term == null ? List.of() : List.of(term.getToken(), term.getSession());
+    }
+
+    @Override
     public void checkGone(View view) {
         unless(view.get(Tables.LOCKS, Tables.LOCKS.key(id)) == null, Invariant.NOTHING_LEFT, "election %s", id);
     }

@@ -137,6 +137,8 @@ final class Scenario {
         commands.run("register services web here -- {folder}/no-such-program", 127);
         commands.run("ls");
         commands.run("lock door -- {folder}/no-such-program", 127);
+        commands.run("elect chair -- {folder}/no-such-program", 127);
+        commands.run("ttl settings 1h");
     }
 
     private void locks(HoldfastClient client) throws Exception {

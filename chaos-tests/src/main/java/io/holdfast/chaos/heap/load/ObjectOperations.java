@@ -7,6 +7,7 @@ import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.value.Typecode;
+import java.time.Duration;
 import java.util.List;
 
 /** Operations on objects of every kind: creation, deletion, references and guards. */
@@ -26,6 +27,11 @@ final class ObjectOperations {
                     String name = context.name("value");
                     context.client().value(name, Typecode.INT64, 0L);
                     context.client().inspect(name);
+                })
+                .with("ttl", context -> {
+                    String name = context.name("expiring");
+                    context.client().withTtl(Duration.ofSeconds(1)).dict(name);
+                    context.client().setTtl(name, Duration.ofMillis(1 + context.below(500)));
                 })
                 .with("objects", context -> context.client().objects("heap/"))
                 .with("drop", ObjectOperations::createAndDrop)
