@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
@@ -13,9 +11,11 @@ import io.holdfast.client.lock.SharedMutex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -2,6 +2,7 @@
 package io.holdfast.client.election;
 
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.watch.WatchHandle;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,13 @@ public interface SharedElection<V> extends SharedObject {
 
     /** Returns the leader like {@link #leader}, without blocking. */
     CompletableFuture<@Nullable Leader<V>> leaderAsync();
+
+    /**
+     * Reports the current leader in the calling thread, and then each change of the leader or of its value, in order and
+     * once, on a thread of the client. It is a watch: it continues across failovers and sessions until it is closed.
+     * Only {@link Leadership#isLeader} tells a candidate whether it leads. The election must have a name.
+     */
+    WatchHandle observe(LeaderObserver<V> observer);
 
     /**
      * Ends the current term for an operator, and elects the next candidate immediately. The deposed leader is notified,

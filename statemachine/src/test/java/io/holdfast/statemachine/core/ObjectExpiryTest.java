@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.EventParameters;
 import io.holdfast.protocol.v1.LockParameters;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.history.Watcher;
 import io.holdfast.statemachine.store.Tables;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,17 @@ class ObjectExpiryTest {
                 a open E event     | a created
                 """);
         assertThat(script.inspect(script.object("E")).hasTtlNanos()).isFalse();
+    }
+
+    @Test
+    void watchers_getTheDeletion() {
+        script.play("a open D dict | a created");
+        Watcher watcher = Watcher.of(script, "D");
+        script.play("""
+                a ttl D 1s         | a true
+                tick 1s            | -
+                """);
+        assertThat(watcher.next()).isEqualTo("D deleted");
     }
 
     @Test

@@ -55,6 +55,7 @@ final class ElectionOperations {
                     }
                 })
                 .with("leader", context -> any(context).leader())
+                .with("observe", context -> any(context).observe(leader -> {}).close())
                 .with("depose", context -> any(context).depose())
                 .with("inspect", context -> any(context).inspect());
     }

@@ -6,6 +6,7 @@ import io.holdfast.client.election.Candidacy;
 import io.holdfast.client.election.ElectionInfo;
 import io.holdfast.client.election.ElectionOptions;
 import io.holdfast.client.election.Leader;
+import io.holdfast.client.election.LeaderObserver;
 import io.holdfast.client.election.Leadership;
 import io.holdfast.client.election.LeadershipListener;
 import io.holdfast.client.election.SharedElection;
@@ -20,7 +21,11 @@ import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.internal.watch.RemoteChanges;
+import io.holdfast.client.watch.Baseline;
+import io.holdfast.client.watch.WatchHandle;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ElectionAnswer;
 import io.holdfast.protocol.v1.ElectionCampaign;
@@ -169,6 +174,17 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
         return term.getToken() == 0
                 ? null
                 : new Leader<>(values.decode(term.getValue()), term.getToken(), term.getSession());
+    }
+
+    @Override
+    public WatchHandle observe(LeaderObserver<V> observer) {
+        Objects.requireNonNull(observer, "observer");
+        RemoteChanges<V, V> changes = RemoteChanges.of(executor, object, values, values);
+        Baseline<ElectionAnswer> first =
+                changes.baseline(() -> new TypedQuery<>(leaderQuery().query(), Answer::getElection));
+        observer.onLeader(leader(first.state()));
+        return changes.after(first.revision())
+                .listen(new LeaderChanges<>(observer, first.state().getSession()));
     }
 
     @Override

@@ -11,10 +11,14 @@ import io.holdfast.client.election.Leadership;
 import io.holdfast.client.election.SharedElection;
 import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.event.SharedEvent;
+import io.holdfast.client.watch.WatchHandle;
 import io.holdfast.contract.KindSample;
 import io.holdfast.contract.SharedCluster;
 import io.holdfast.contract.WaitKind;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -61,6 +65,23 @@ class SharedElectionTest {
         assertThat(second.get().isLeader()).isTrue();
         second.get().close();
         assertThat(mine.leaderAsync().get()).isNull();
+    }
+
+    @Test
+    void observer_getsEachLeaderAndValue_inOrder() throws Exception {
+        BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+        Leadership<String> first = mine.campaign("a");
+        WatchHandle watch =
+                theirs.observe(leader -> seen.add(leader == null ? "none" : leader.value() + leader.session()));
+        CompletableFuture<Leadership<String>> second = mine.campaignAsync("c");
+        first.proclaim("b");
+        first.resign();
+        second.get().resign();
+
+        long session = shared.client().sessionId();
+        assertThat(List.of(seen.take(), seen.take(), seen.take(), seen.take()))
+                .containsExactly("a" + session, "b" + session, "c" + session, "none");
+        watch.close();
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.holdfast.statemachine.UsageScripts;
 import io.holdfast.statemachine.core.ReadContext;
 import org.junit.jupiter.api.Test;
 
-class ElectionTest {
+class ElectionRulesTest {
     private final Script script = new Script();
 
     private ElectionAnswer leader() {
