@@ -122,7 +122,29 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-patches</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <!-- DeliveryBugsTest patches and compiles these sources. -->
+      <testResource>
+        <directory>src/main/java</directory>
+        <targetPath>node-sources</targetPath>
+        <includes>
+          <include>io/holdfast/server/watch/*.java</include>
+        </includes>
+      </testResource>
+    </testResources>
+  </build>
 
   <profiles>
     <!-- These tests mostly wait for timers. -->

@@ -22,6 +22,9 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionsGrpc;
+import io.holdfast.protocol.v1.WatchRequest;
+import io.holdfast.protocol.v1.WatchResponse;
+import io.holdfast.protocol.v1.WatchesGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,6 +56,12 @@ final class ObservedWorker extends SessionsGrpc.SessionsImplBase implements Auto
         proxy = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .directExecutor()
                 .addService(this)
+                .addService(new WatchesGrpc.WatchesImplBase() {
+                    @Override
+                    public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> client) {
+                        return WatchesGrpc.newStub(node).watch(client);
+                    }
+                })
                 .build()
                 .start();
         String prefix = folder.getFileName() + "/";

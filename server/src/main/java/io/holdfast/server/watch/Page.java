@@ -10,7 +10,7 @@ import java.util.List;
  * Batches of a range of revisions, in order. A page lacks no event that its readers watch. Immutable.
  *
  * @param after the exclusive start of the range
- * @param through the inclusive end of the range; no batch has events on both sides of it
+ * @param through the inclusive end of the range
  */
 record Page(long after, long through, List<EncodedBatch> batches) {
     /** Number of events after which one read examines no further batch. */

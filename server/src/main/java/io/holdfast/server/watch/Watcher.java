@@ -35,6 +35,8 @@ final class Watcher implements HistoryPages.Listener {
     private long verified;
     /** Bytes of the next response that were sent in fragments. */
     private int fragmented;
+    /** End of that response. A page of the store lacks the events of other feeds, so its batch may end earlier. */
+    private long fragmentedThrough;
 
     /** Lowest and highest revision for which the client waits; the lowest is {@link WatchLoop#NEVER} without any. */
     private long awaitedFirst = WatchLoop.NEVER;
@@ -193,11 +195,14 @@ final class Watcher implements HistoryPages.Listener {
 
     /** Sends the next part of a large batch. Each part is cut from the batch anew, which yields the same bytes. */
     private int sendFragment(WatchLoop.Round round, Page.Excerpt large, int room) {
-        ByteString response = Responses.large(large.batches().get(0), large.through());
+        if (fragmented == 0) {
+            fragmentedThrough = large.through();
+        }
+        ByteString response = Responses.large(large.batches().get(0), fragmentedThrough);
         int from = fragmented;
         int to = Math.min(response.size(), from + room - Responses.OVERHEAD);
         fragmented = to == response.size() ? 0 : to;
-        return send(round, Responses.fragment(response, from, to), fragmented == 0 ? large.through() : position);
+        return send(round, Responses.fragment(response, from, to), fragmented == 0 ? fragmentedThrough : position);
     }
 
     private void sendProgress(WatchLoop.Round round, long through, OptionalLong ageNanos) {

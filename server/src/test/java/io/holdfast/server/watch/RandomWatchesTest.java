@@ -11,7 +11,6 @@ import io.holdfast.statemachine.history.Batch;
 import io.holdfast.statemachine.history.WatchFilter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -111,9 +110,10 @@ class RandomWatchesTest {
         FakeWatch watch = client.watch();
         assertThat(watch.status).isNull();
         List<List<WatchEvent>> expected = rig.history.stream()
-                .filter(batch -> batch.revision() > watch.checked && batch.revision() <= watch.through)
+                .filter(batch -> batch.revision() > watch.checked)
                 .map(batch -> client.filter().select(batch, client.after()))
-                .filter(Objects::nonNull)
+                .filter(batch -> batch != null && batch.revision() > watch.checked)
+                .filter(batch -> batch.events().get(0).getRevision() <= watch.through)
                 .map(Batch::events)
                 .toList();
         assertThat(watch.batches.equals(expected))

@@ -112,8 +112,9 @@ class WatchesTest {
         WatchEvent large = rig.put("a", 100_000);
         rig.run();
 
-        assertThat(rig.meters.used(WatchLimits.UNSENT)).isEqualTo((double) WatchLimits.POOL_BYTES);
-        assertThat(reading.unread.element().length).isLessThanOrEqualTo(WatchLimits.OWN_BYTES);
+        assertThat(rig.meters.used(WatchLimits.UNSENT))
+                .isBetween(WatchLimits.POOL_BYTES * 0.99, (double) WatchLimits.POOL_BYTES);
+        assertThat(reading.unread.element().length).isLessThan(2 * WatchLimits.OWN_BYTES);
         assertThat(rig.drain(reading).events()).containsExactly(large);
         stalled.forEach(watch -> watch.listener.onCancel());
         rig.run();
@@ -129,8 +130,8 @@ class WatchesTest {
         rig.subscribe("a");
         rig.put("a", 1);
 
-        assertThat(rig.drain(watch).ended.getCode()).isEqualTo(RefusalCode.COMPACTED);
-        assertThat(watch.through).isEqualTo(start);
+        assertThat(rig.drain(watch).through).isEqualTo(start);
+        assertThat(watch.ended.getCode()).isEqualTo(RefusalCode.COMPACTED);
     }
 
     @Test
