@@ -6,8 +6,8 @@ import io.holdfast.chaos.history.Operation;
 import java.util.List;
 
 /**
- * Checks the guarantee W5. A note {@code too-old} is the answer to a watch that starts before its feed: 1 for the error,
- * and 0 if the watch has advanced. The rule {@code liveness} detects a watch that stops without an error.
+ * Checks the guarantee W5. A note {@code too-old} is the answer to a watch that starts before its feed: 1 for the
+ * error, and 0 if the watch has advanced. The rule {@code liveness} detects a watch that stops without an error.
  */
 final class WatchEndChecker implements Checker {
     @Override

@@ -76,9 +76,7 @@ public final class Permissions {
             return null;
         }
         long lock = forced.orElse(0);
-        String key = command.getLock().getKey().isEmpty()
-                ? ""
-                : "[" + command.getLock().getKey() + "]";
+        String key = RemovalAudit.keySuffix(command);
         return command.hasDelete()
                 ? removals.begin(login, "Delete", command.getDelete().getName())
                 : removals.begin(login, "ForceRelease", "object " + lock + " " + name(lock) + key);

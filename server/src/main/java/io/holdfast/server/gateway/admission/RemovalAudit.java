@@ -85,6 +85,12 @@ public final class RemovalAudit {
                 : OptionalLong.empty();
     }
 
+    /** Returns the key of a command to a lock table, in brackets; empty for other commands. */
+    static String keySuffix(Command command) {
+        String key = command.getLock().getKey();
+        return key.isEmpty() ? "" : "[" + key + "]";
+    }
+
     /** Notes a command before it enters the log. */
     Removal begin(Login login, String action, String detail) {
         Removal removal = new Removal(login, action, detail);
