@@ -68,8 +68,8 @@ final class DataGates implements Gates {
                     "",
                     inStateMachine(
                             "value/ValueMachine.java",
-                            "if (change.update() != null) {",
-                            "if (change.update() != null && context.revision() % 50 != 0) {")),
+                            "if (update != null) {",
+                            "if (update != null && context.revision() % 50 != 0) {")),
             new RedGate(
                     "dict-ignores-guard",
                     "model",

@@ -43,7 +43,9 @@ final class ElectionGates implements Gates {
                     "election",
                     "",
                     inStateMachine(
-                            "lock/LockOwnership.java", ".setToken(context.revision())", ".setToken(object.value())")),
+                            "lock/LockOwnership.java",
+                            "lock.toBuilder().setToken(context.revision())",
+                            "lock.toBuilder().setToken(object.value())")),
             new RedGate(
                     "term-outlives-resignation",
                     "fencing",

@@ -89,7 +89,8 @@ public final class StatusCommand extends ClusterSubcommand {
     }
 
     private static String summary(ClusterReport report, NodeStatus leader) {
-        return "Cluster %s, version %d: %d of %d voters are ready; %s leads. Sessions: %d, connections: %d, watches: %d."
+        return ("Cluster %s, version %d: %d of %d voters are ready; %s leads."
+                        + " Sessions: %d, connections: %d, watches: %d.")
                 .formatted(
                         leader.getClusterId(),
                         ClusterVersions.of(leader.getClusterVersion()),
