@@ -6,8 +6,9 @@ import io.holdfast.chaos.history.Operation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
-/** Checks the holds that have a lease of their own. The argument of an acquire or an extension is that lease. */
+/** Checks the holds with a lease, which is the argument of an acquire or an extension, in milliseconds. */
 final class LeaseEndChecker implements Checker {
 
     @Override
@@ -26,7 +27,7 @@ final class LeaseEndChecker implements Checker {
                     leases.put(call.worker(), call);
                 } else if (call.is("held") && lease != null) {
                     findings.require(
-                            call.start() < lease.end() + lease.argument(0),
+                            call.start() < lease.end() + TimeUnit.MILLISECONDS.toNanos(lease.argument(0)),
                             "A lock was reported as held after its lease.",
                             lease,
                             call);

@@ -35,7 +35,7 @@ final class LeasedLockWorkload implements Workload {
                 "acquire",
                 mutex -> worker.interruptibly(
                         () -> Optional.of(mutex.ownedBy(owner).withLease(LEASE).acquire())),
-                LEASE.toNanos());
+                LEASE.toMillis());
         if (granted.isEmpty()) {
             return;
         }
@@ -44,7 +44,7 @@ final class LeasedLockWorkload implements Workload {
         worker.hold();
         if (worker.oneIn(3)) {
             Duration other = Duration.ofMillis(1L + worker.choose(200));
-            lock.run("extend", mutex -> handle.extendLease(other), other.toNanos());
+            lock.run("extend", mutex -> handle.extendLease(other), other.toMillis());
         }
         lock.confirm(handle::isHeld);
         if (worker.oneIn(2)) {
