@@ -51,6 +51,12 @@ final class BindingModel {
         return new Binding(session, binding.getTag()).equals(bindings.get(key));
     }
 
+    /** Returns the tag of the key's binding; null if it has none. */
+    @Nullable
+    Long tagOf(String key) {
+        return bindings.containsKey(key) ? (Long) bindings.get(key).tag() : null;
+    }
+
     boolean endsWith(String key, long session) {
         return bindings.containsKey(key) && bindings.get(key).session() == session;
     }

@@ -85,6 +85,11 @@ public final class DictGenerator implements KindGenerator {
     @Override
     public Command.Builder command(SeededRandom random, long object, long session, WorldModel world) {
         ObjectId dict = new ObjectId(object);
+        Command.Builder unbinding =
+                random.oneIn(4) && world.object(object) instanceof DictModel model ? model.unbinding(random) : null;
+        if (unbinding != null) {
+            return unbinding;
+        }
         Value key = key(random, isSorted(world, dict));
         Command.Builder command = operation(random, dict, key, world);
         if (random.oneIn(3) && (writes(command.getDict()) || command.getDict().hasRemove())) {

@@ -3,6 +3,7 @@ package io.holdfast.statemachine.dict;
 
 import static io.holdfast.statemachine.world.Violation.unless;
 
+import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.DictBinding;
@@ -103,6 +104,18 @@ final class DictModel extends ObjectModel {
             case UPDATE -> update(world, operation.getUpdate());
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
         }
+    }
+
+    /** Returns a command that removes a bound entry if it belongs to its sender; null if no entry is bound. */
+    Command.@Nullable Builder unbinding(SeededRandom random) {
+        List<String> bound = entries.keySet().stream()
+                .filter(key -> bindings.tagOf(key) != null)
+                .toList();
+        if (bound.isEmpty()) {
+            return null;
+        }
+        String key = random.pick(bound);
+        return DictDsl.bound(DictDsl.remove(new ObjectId(id), entries.get(key).getKey()), bindings.tagOf(key));
     }
 
     boolean isSorted() {
@@ -394,6 +407,9 @@ final class DictModel extends ObjectModel {
                 rows);
         checkDeadlines(view, row);
         bindings.check(view, row);
+        if (isSorted()) {
+            RangeModel.check(view, row);
+        }
     }
 
     private void checkDeadlines(View view, DictRow row) {
@@ -435,7 +451,7 @@ final class DictModel extends ObjectModel {
         switch (random.below(isSorted() ? 10 : 5)) {
             case 0 -> query.setGet(DictGet.newBuilder().setKey(DictGenerator.key(random, isSorted())));
             case 1 -> query.setContainsKey(DictContainsKey.newBuilder().setKey(DictGenerator.key(random, isSorted())));
-            case 4, 5, 6, 7, 8, 9 -> query.setRange(RangeModel.question(random));
+            case 4, 5, 6, 7, 8, 9 -> query.setRange(RangeModel.question(random, entries.values()));
             case 2 -> query.setSize(DictSize.getDefaultInstance());
             default -> query.setPage(DictPage.newBuilder().setLimit(random.between(1, 9)));
         }

@@ -34,6 +34,10 @@ final class DelayModel {
         return byTicket.size();
     }
 
+    boolean isDueSoon(WorldModel world) {
+        return alarm != 0 && alarm < world.now() + 100;
+    }
+
     /** Returns the items in the order in which they enter the queue. */
     List<Delayed> inOrder() {
         return byTicket.values().stream()

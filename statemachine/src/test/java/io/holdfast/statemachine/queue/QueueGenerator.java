@@ -192,7 +192,19 @@ public final class QueueGenerator implements KindGenerator {
     static Command.Builder settling(SeededRandom random, ObjectId queue, List<Long> ids) {
         return random.oneIn(2)
                 ? QueueDsl.acknowledge(queue, ids)
-                : QueueDsl.delayed(QueueDsl.giveBack(queue, ids), random.oneIn(3) ? delay(random) : 0);
+                : QueueDsl.delayed(QueueDsl.giveBack(queue, ids), random.oneIn(2) ? delay(random) : 0);
+    }
+
+    /** Returns a command whose result depends on the delayed items of the queue. */
+    static Command.Builder whileDelayed(SeededRandom random, QueueModel model) {
+        ObjectId queue = new ObjectId(model.id);
+        return switch (random.below(12)) {
+            case 0 -> QueueDsl.clear(queue);
+            case 1 -> random.oneIn(2) ? QueueDsl.shutdown(queue, false) : QueueDsl.join(queue, timeout(random));
+            case 2, 3 -> QueueDsl.cancelDelayed(queue, ticket(random, model));
+            case 4, 5, 6 -> QueueDsl.receive(queue, 1, timeout(random));
+            default -> QueueDsl.delayed(QueueDsl.put(queue, List.of(TestValues.integer(1)), 5L), random.between(1, 15));
+        };
     }
 
     private static long delay(SeededRandom random) {

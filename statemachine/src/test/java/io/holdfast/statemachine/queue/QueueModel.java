@@ -261,6 +261,9 @@ final class QueueModel extends QueueState {
     @Override
     public Command.@Nullable Builder duty(SeededRandom random, long session, WorldModel world) {
         TreeMap<Long, Item> own = delivered.get(session);
+        if (own == null && delayed.isDueSoon(world) && random.oneIn(3)) {
+            return QueueGenerator.whileDelayed(random, this);
+        }
         return own == null ? null : QueueGenerator.settling(random, new ObjectId(id), List.copyOf(own.keySet()));
     }
 

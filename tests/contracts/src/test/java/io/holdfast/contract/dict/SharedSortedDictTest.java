@@ -4,7 +4,9 @@ package io.holdfast.contract.dict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.dict.CachedDict;
 import io.holdfast.client.dict.KeyRange;
+import io.holdfast.client.dict.Registration;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.dict.SharedSortedDict;
 import io.holdfast.client.errors.ObjectMismatchException;
@@ -59,6 +61,18 @@ class SharedSortedDictTest {
                 .hasToString("{=2, aa=3, b=1, c=4}");
         assertThat(dict.popFirst()).contains(Map.entry("", 2L));
         assertThat(dict.popLast()).contains(Map.entry("c", 4L));
+    }
+
+    @Test
+    void cache_followsTheOrderOfTheKeys_andTheEndOfRegistrations() {
+        dict.update(Map.of("b", 1L, "d", 2L));
+        try (CachedDict<String, Long> cache = dict.cached()) {
+            Registration registration = dict.register("c", 3L);
+            dict.put("aa", 4L);
+            assertThat(cache.keySet()).containsExactly("aa", "b", "c", "d");
+            registration.close();
+            assertThat(cache.keySet()).containsExactly("aa", "b", "d");
+        }
     }
 
     @Test
