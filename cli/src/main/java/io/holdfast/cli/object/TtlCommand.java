@@ -46,6 +46,6 @@ public final class TtlCommand extends ObjectSubcommand {
                 ? print("none", Map.of("name", name))
                 : print(
                         UnitFormat.seconds(TimeUnit.NANOSECONDS.convert(left)),
-                        Map.of("name", name, "ttl_millis", left.toMillis()));
+                        Map.<String, Object>of("name", name, "ttl_millis", left.toMillis()));
     }
 }
