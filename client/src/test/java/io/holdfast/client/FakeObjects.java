@@ -267,7 +267,7 @@ final class FakeObjects implements AutoCloseable {
                                 .setForced(LockForced.newBuilder().setWasHeld(lock.token != 0))));
                 free(lock);
             }
-            case OPERATION_NOT_SET -> cluster.violations.add("empty: " + command);
+            case EXTEND, OPERATION_NOT_SET -> cluster.violations.add("empty, or not here: " + command);
         }
     }
 
@@ -547,7 +547,7 @@ final class FakeObjects implements AutoCloseable {
                 }
                 answer.setEntries(page);
             }
-            case QUESTION_NOT_SET -> cluster.violations.add("empty: " + query);
+            case RANGE, QUESTION_NOT_SET -> cluster.violations.add("empty, or not here: " + query);
         }
         return answer.build();
     }

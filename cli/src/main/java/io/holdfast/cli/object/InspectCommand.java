@@ -18,7 +18,10 @@ public final class InspectCommand extends ClusterSubcommand {
     @Parameters(paramLabel = "NAME", description = "The name of the object.")
     private String name = "";
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Shows only this key of a lock table, with its waiters.")
+    @Option(
+            names = "--lock-key",
+            paramLabel = "KEY",
+            description = "Shows only this key of a lock table, with its waiters.")
     private String key = "";
 
     @Override

@@ -33,7 +33,7 @@ public final class LockCommand extends ProgramSubcommand {
     private static final long CHECK_MILLIS = 500;
 
     @Option(
-            names = "--key",
+            names = "--lock-key",
             paramLabel = "KEY",
             description = "Locks this key of the lock table NAME. A key leaves nothing behind.")
     private @Nullable String key;

@@ -68,7 +68,7 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
     /** Opens an existing Lock or RLock with its own options. */
     final SharedMutex mutex(HoldfastClient client, ObjectInfo found) {
         if (!(found instanceof LockInfo lock)) {
-            throw wrongKind(found, found instanceof LockTableInfo ? "--key for it" : "a lock");
+            throw wrongKind(found, found instanceof LockTableInfo ? "--lock-key for it" : "a lock");
         }
         return lock.object().kind() == ObjectKind.RLOCK
                 ? client.rlock(name, new RLockOptions(lock.lockDelay(), lock.onDeadlock()))
@@ -91,7 +91,7 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
     /** Returns the lock of a key of an existing table, which is opened with its own options. */
     final SharedMutex mutex(HoldfastClient client, ObjectInfo found, String key) {
         if (!(found instanceof LockTableInfo table)) {
-            throw wrongKind(found, "a lock table for --key");
+            throw wrongKind(found, "a lock table for --lock-key");
         }
         return client.locks(name, new RLockOptions(table.lockDelay(), table.onDeadlock()))
                 .get(key);

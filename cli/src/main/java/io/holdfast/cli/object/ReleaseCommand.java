@@ -20,7 +20,7 @@ public final class ReleaseCommand extends ObjectSubcommand {
     @Option(names = "--force", description = "Accepts this risk. Without it, nothing is changed.")
     private boolean forced;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Releases this key of the lock table NAME.")
+    @Option(names = "--lock-key", paramLabel = "KEY", description = "Releases this key of the lock table NAME.")
     private @Nullable String key;
 
     @Override

@@ -63,17 +63,17 @@ class ObjectCommandsTest {
 
     @Test
     void keysOfALockTable_areLockedInspectedAndReleased() {
-        assertThat(run("lock k/table --key a", "--", "sh", "-c", "test $HOLDFAST_LOCK_KEY = a"))
+        assertThat(run("lock k/table --lock-key a", "--", "sh", "-c", "test $HOLDFAST_LOCK_KEY = a"))
                 .isEqualTo("0");
-        assertThat(run("lock k/table --key a --lease 50ms", "--", "sleep", "60"))
+        assertThat(run("lock k/table --lock-key a --lease 50ms", "--", "sleep", "60"))
                 .startsWith("76 ")
                 .contains("k/table[a]");
         assertThat(client.locks("k/table").get("b").tryLock()).isTrue();
-        assertThat(run("inspect k/table --key b")).contains("lock table 'k/table'", "key 'b'", "held yes");
+        assertThat(run("inspect k/table --lock-key b")).contains("lock table 'k/table'", "key 'b'", "held yes");
         play("""
-                release k/table --force         | 1 holdfast: 'k/table' has the kind lock_table, but this command needs --key
-                release k/table --key b --force | 0 'k/table[b]' was released
-                release k/table --key b --force | 0 'k/table[b]' was free
+                release k/table --force         | 1 holdfast: 'k/table' has the kind lock_table, but this command needs --lock-key
+                release k/table --lock-key b --force | 0 'k/table[b]' was released
+                release k/table --lock-key b --force | 0 'k/table[b]' was free
                 """);
     }
 
