@@ -27,7 +27,7 @@ public final class Events {
 
     /** Revision at the end of the last step. An answer or a watch may have reported it, so no further event has it. */
     private long sealed;
-    /** Work for the events of the current command. It counts after the command, so that no watcher changes its result. */
+    /** Work for the events of the current command. It counts afterwards, so that no watcher changes its result. */
     private long unspent;
 
     Events(EntryContext context, Feeds feeds) {

@@ -36,7 +36,7 @@ public interface KindMachine {
      */
     boolean destroy(ApplyContext context, ObjectId object);
 
-    /** Reports the state of a new object that has a feed, if the parameters decide that state and events contain it. */
+    /** Reports the state of a new object that has a feed, if its parameters decide it and events contain it. */
     default void recordInitialState(ApplyContext context, ObjectId object) {}
 
     /** Handles the deletion of the object's name, which another object may get. The object still exists. */

@@ -20,7 +20,7 @@ import io.holdfast.statemachine.store.Tables;
  */
 final class LockKeys {
     /** Lock tables: {@code object -> LockTableRow}. */
-    static final Table<LockTableRow> TABLES =
+    static final Table<LockTableRow> LOCK_TABLES =
             new Table<>(83, "LOCK_TABLES", LockTableRow.parser(), ClusterVersions.LOCK_TABLES);
 
     private LockKeys() {}
@@ -60,11 +60,11 @@ final class LockKeys {
     }
 
     private static void count(ApplyContext context, LockRow lock, int change) {
-        Key key = TABLES.key(lock.getTable());
-        LockTableRow table = context.rows().require(TABLES, key);
+        Key key = LOCK_TABLES.key(lock.getTable());
+        LockTableRow table = context.rows().require(LOCK_TABLES, key);
         context.rows()
                 .upsert(
-                        TABLES,
+                        LOCK_TABLES,
                         key,
                         table.toBuilder().setKeys(table.getKeys() + change).build());
     }

@@ -42,13 +42,13 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     private final LockMachine locks;
 
     public LockTableMachine(LockMachine locks) {
-        super(Kind.KIND_LOCK_TABLE, LockKeys.TABLES, LockCommand::getObject);
+        super(Kind.KIND_LOCK_TABLE, LockKeys.LOCK_TABLES, LockCommand::getObject);
         this.locks = locks;
     }
 
     @Override
     public List<Table<?>> tables() {
-        return List.of(LockKeys.TABLES, KeyLocks.KEYS);
+        return List.of(LockKeys.LOCK_TABLES, KeyLocks.KEYS);
     }
 
     @Override
@@ -185,7 +185,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
 
     /** Describes an existing table with only that key, if it is in use, and with the waiters of the key. */
     public static LockTableInspection inspectKey(ReadContext context, ObjectId object, String key) {
-        LockTableRow table = context.view().require(LockKeys.TABLES, LockKeys.TABLES.key(object.value()));
+        LockTableRow table = context.view().require(LockKeys.LOCK_TABLES, LockKeys.LOCK_TABLES.key(object.value()));
         LockTableInspection.Builder state = LockTableInspection.newBuilder().setKeysTotal(table.getKeys());
         long id = KeyLocks.idOf(context.view(), object.value(), key);
         if (id != 0) {

@@ -138,7 +138,8 @@ final class LockTableModel extends ObjectModel {
         List<String> rows = view.scan(KeyLocks.KEYS, KeyLocks.KEYS.key(id), Integer.MAX_VALUE).stream()
                 .map(row -> row.key().text(1) + "=" + row.row().getLock())
                 .toList();
-        int counted = view.require(LockKeys.TABLES, LockKeys.TABLES.key(id)).getKeys();
+        int counted =
+                view.require(LockKeys.LOCK_TABLES, LockKeys.LOCK_TABLES.key(id)).getKeys();
         unless(
                 rows.equals(right) && counted == right.size() && locks(view) == right.size(),
                 Invariant.NOTHING_LEFT,
@@ -158,7 +159,7 @@ final class LockTableModel extends ObjectModel {
 
     @Override
     public void checkGone(View view) {
-        boolean isGone = view.get(LockKeys.TABLES, LockKeys.TABLES.key(id)) == null
+        boolean isGone = view.get(LockKeys.LOCK_TABLES, LockKeys.LOCK_TABLES.key(id)) == null
                 && view.scan(KeyLocks.KEYS, KeyLocks.KEYS.key(id), 1).isEmpty()
                 && locks(view) == 0;
         unless(isGone, Invariant.NOTHING_LEFT, "lock table %s", id);

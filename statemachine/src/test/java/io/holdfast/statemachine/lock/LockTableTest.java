@@ -151,7 +151,7 @@ class LockTableTest {
                 LockTableRow.newBuilder().setKeys(Limits.KEYS_PER_TABLE - 1).build();
         script.change(context -> {
             context.rows().setVersion(ClusterVersions.LATEST);
-            context.write(LockKeys.TABLES, script.object("T"), nearlyFull);
+            context.write(LockKeys.LOCK_TABLES, script.object("T"), nearlyFull);
         });
         String longest = "k".repeat(Limits.LOCK_KEY_BYTES);
         assertThat(acquire("a", longest).hasDone()).isTrue();
@@ -180,7 +180,7 @@ class LockTableTest {
                 """);
         RestoredState.prepare(script.store(), 1_000_000, ClusterVersions.LATEST);
         assertThat(rows(new Rows(script.store())))
-                .containsEntry(LockKeys.TABLES.name(), 1)
+                .containsEntry(LockKeys.LOCK_TABLES.name(), 1)
                 .containsEntry(KeyLocks.KEYS.name(), 0)
                 .containsEntry(Tables.LOCKS.name(), 0)
                 .containsEntry(Tables.TIMERS.name(), 0);
