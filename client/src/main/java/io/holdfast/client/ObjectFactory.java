@@ -29,15 +29,19 @@ import io.holdfast.client.internal.list.RemoteList;
 import io.holdfast.client.internal.lock.ConditionKind;
 import io.holdfast.client.internal.lock.LockKind;
 import io.holdfast.client.internal.lock.LockTableKind;
+import io.holdfast.client.internal.lock.ReadWriteLockKind;
 import io.holdfast.client.internal.lock.RemoteLock;
 import io.holdfast.client.internal.lock.RemoteLockTable;
 import io.holdfast.client.internal.lock.RemoteRLock;
+import io.holdfast.client.internal.lock.RemoteReadWriteLock;
 import io.holdfast.client.internal.namespace.NamespaceKind;
 import io.holdfast.client.internal.namespace.RemoteNamespace;
 import io.holdfast.client.internal.object.KindDescriptor;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.queue.QueueKind;
 import io.holdfast.client.internal.queue.RemoteQueue;
+import io.holdfast.client.internal.ratelimiter.RateLimiterKind;
+import io.holdfast.client.internal.ratelimiter.RemoteRateLimiter;
 import io.holdfast.client.internal.semaphore.RemoteSemaphore;
 import io.holdfast.client.internal.semaphore.SemaphoreKind;
 import io.holdfast.client.internal.value.RemoteValue;
@@ -51,9 +55,12 @@ import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.lock.SharedLockTable;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
+import io.holdfast.client.lock.SharedReadWriteLock;
 import io.holdfast.client.namespace.SharedNamespace;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
+import io.holdfast.client.ratelimiter.Rate;
+import io.holdfast.client.ratelimiter.SharedRateLimiter;
 import io.holdfast.client.semaphore.SemaphoreOptions;
 import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.client.value.SharedValue;
@@ -86,12 +93,14 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
         return switch (inspection.getStateCase()) {
             case LOCK -> LockKind.KIND;
             case LOCK_TABLE -> LockTableKind.KIND;
+            case READ_WRITE_LOCK -> ReadWriteLockKind.KIND;
             case CONDITION -> ConditionKind.KIND;
             case SEMAPHORE -> SemaphoreKind.KIND;
             case BARRIER -> BarrierKind.KIND;
             case EVENT -> EventKind.KIND;
             case LATCH -> LatchKind.KIND;
             case ELECTION -> ElectionKind.KIND;
+            case RATE_LIMITER -> RateLimiterKind.KIND;
             case VALUE -> ValueKind.KIND;
             case DICT -> DictKind.KIND;
             case QUEUE -> QueueKind.KIND;
@@ -159,6 +168,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
     /** Opens a table with a reentrant lock for each key. */
     public SharedLockTable locks(String name, RLockOptions options) {
         return RemoteLockTable.open(named(name), options);
+    }
+
+    /** Opens a read/write lock with default options. */
+    public SharedReadWriteLock readWriteLock(String name) {
+        return readWriteLock(name, RLockOptions.DEFAULT);
+    }
+
+    /** Opens a read/write lock. */
+    public SharedReadWriteLock readWriteLock(String name, RLockOptions options) {
+        return RemoteReadWriteLock.open(named(name), options);
     }
 
     /** Opens a condition of a lock. The same as {@link SharedMutex#condition}. */
@@ -251,6 +270,11 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
      */
     public SharedLatch latch(String name, int count) {
         return RemoteLatch.open(named(name), count);
+    }
+
+    /** Opens a rate limiter. All its keys have the same rate. */
+    public SharedRateLimiter rateLimiter(String name, Rate rate) {
+        return RemoteRateLimiter.open(named(name), rate);
     }
 
     /**
@@ -398,6 +422,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
         return RemoteLockTable.open(anonymous(), options);
     }
 
+    /** Creates a read/write lock with default options. */
+    public SharedReadWriteLock newReadWriteLock() {
+        return newReadWriteLock(RLockOptions.DEFAULT);
+    }
+
+    /** Creates a read/write lock. */
+    public SharedReadWriteLock newReadWriteLock(RLockOptions options) {
+        return RemoteReadWriteLock.open(anonymous(), options);
+    }
+
     /** Creates a condition of a lock. The same as {@link SharedMutex#newCondition}. */
     public SharedCondition newCondition(SharedMutex lock) {
         return lock.newCondition();
@@ -441,6 +475,11 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
     /** Creates a latch with an initial count, which must not be negative. */
     public SharedLatch newLatch(int count) {
         return RemoteLatch.open(anonymous(), count);
+    }
+
+    /** Creates a rate limiter. */
+    public SharedRateLimiter newRateLimiter(Rate rate) {
+        return RemoteRateLimiter.open(anonymous(), rate);
     }
 
     /** Creates a value. */

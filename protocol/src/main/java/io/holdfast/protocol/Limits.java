@@ -44,6 +44,14 @@ public final class Limits {
     public static final int NOTIFIED_AT_ONCE = 1_000;
     /** Maximum number of ranges of waiters that leave a barrier; above it, the barrier takes no new waiters. */
     public static final int BARRIER_LEAVES = 64;
+    /** Maximum number of owners that hold the read lock of one read/write lock. */
+    public static final int READERS_PER_LOCK = 100_000;
+    /** Maximum length of a key of a rate limiter, in bytes of UTF-8. */
+    public static final int LIMITER_KEY_BYTES = 512;
+    /** Maximum number of keys of one rate limiter whose buckets are not full. */
+    public static final int KEYS_PER_LIMITER = 1_000_000;
+    /** Maximum of a rate limiter's period, of the time to fill a bucket, and of a delay, in days. */
+    public static final int LIMITER_DAYS = 365;
     /** Maximum number of waiters that an inspection lists. */
     public static final int INSPECTED_WAITERS = 100;
     /** Maximum number of open cursors of one session. */

@@ -30,8 +30,10 @@ import io.holdfast.statemachine.lock.ConditionMachine;
 import io.holdfast.statemachine.lock.ElectionMachine;
 import io.holdfast.statemachine.lock.LockMachine;
 import io.holdfast.statemachine.lock.LockTableMachine;
+import io.holdfast.statemachine.lock.ReadWriteLockMachine;
 import io.holdfast.statemachine.namespace.NamespaceMachine;
 import io.holdfast.statemachine.queue.QueueMachine;
+import io.holdfast.statemachine.ratelimiter.RateLimiterMachine;
 import io.holdfast.statemachine.semaphore.SemaphoreMachine;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
@@ -50,11 +52,13 @@ public final class Kinds implements KindRegistry {
 
     private final LockMachine lock = new LockMachine();
     private final LockTableMachine lockTable = new LockTableMachine(lock);
+    private final ReadWriteLockMachine readWriteLock = new ReadWriteLockMachine(lock);
     private final ConditionMachine condition = new ConditionMachine();
     private final SemaphoreMachine semaphore = new SemaphoreMachine();
     private final BarrierMachine barrier = new BarrierMachine();
     private final EventMachine event = new EventMachine();
     private final LatchMachine latch = new LatchMachine();
+    private final RateLimiterMachine rateLimiter = new RateLimiterMachine();
     private final QueueMachine queue = new QueueMachine();
     private final ValueMachine value = new ValueMachine();
     private final DictMachine dict = new DictMachine();
@@ -68,12 +72,14 @@ public final class Kinds implements KindRegistry {
         return switch (kind) {
             case KIND_LOCK, KIND_RLOCK -> lock;
             case KIND_LOCK_TABLE -> lockTable;
+            case KIND_READ_WRITE_LOCK -> readWriteLock;
             case KIND_CONDITION -> condition;
             case KIND_SEMAPHORE -> semaphore;
             case KIND_BARRIER -> barrier;
             case KIND_EVENT -> event;
             case KIND_LATCH -> latch;
             case KIND_ELECTION -> election;
+            case KIND_RATE_LIMITER -> rateLimiter;
             case KIND_QUEUE -> queue;
             case KIND_VALUE -> value;
             case KIND_DICT -> dict;
@@ -98,12 +104,14 @@ public final class Kinds implements KindRegistry {
             case LOCK -> Kind.KIND_LOCK;
             case RLOCK -> Kind.KIND_RLOCK;
             case LOCK_TABLE -> Kind.KIND_LOCK_TABLE;
+            case READ_WRITE_LOCK -> Kind.KIND_READ_WRITE_LOCK;
             case CONDITION -> Kind.KIND_CONDITION;
             case SEMAPHORE -> Kind.KIND_SEMAPHORE;
             case BARRIER -> Kind.KIND_BARRIER;
             case EVENT -> Kind.KIND_EVENT;
             case LATCH -> Kind.KIND_LATCH;
             case ELECTION -> Kind.KIND_ELECTION;
+            case RATE_LIMITER -> Kind.KIND_RATE_LIMITER;
             case QUEUE -> Kind.KIND_QUEUE;
             case VALUE -> Kind.KIND_VALUE;
             case DICT -> Kind.KIND_DICT;
@@ -143,7 +151,7 @@ public final class Kinds implements KindRegistry {
             case LOCK -> {
                 var it = command.getLock();
                 Right right = it.hasForceRelease() ? Right.RIGHT_MANAGE : Right.RIGHT_WRITE;
-                var machine = it.getKey().isEmpty() ? lock : lockTable;
+                var machine = it.getShared() ? readWriteLock : it.getKey().isEmpty() ? lock : lockTable;
                 yield command(
                                 it.getOperationCase(),
                                 it.getObject(),
@@ -178,6 +186,10 @@ public final class Kinds implements KindRegistry {
                 var it = command.getElection();
                 yield write(it.getOperationCase(), it.getObject(), SMALL, context -> election.apply(context, it))
                         .givingBackIf(it.hasResign());
+            }
+            case RATE_LIMITER -> {
+                var it = command.getRateLimiter();
+                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> rateLimiter.apply(context, it));
             }
             case QUEUE -> {
                 var it = command.getQueue();

@@ -462,6 +462,7 @@ public final class Script {
             case QUEUE -> KindDsls.reply(this, "queue", reply);
             case LIST -> KindDsls.reply(this, "list", reply);
             case ARRAY -> KindDsls.reply(this, "array", reply);
+            case RATE_LIMITER -> KindDsls.reply(this, "rate_limiter", reply);
             case REPLY_NOT_SET -> throw new AssertionError("the reply has no content");
         };
     }

@@ -19,5 +19,7 @@ public enum ObjectKind {
     /** A kind that this client does not support, because the cluster is newer. */
     UNKNOWN,
     LOCK_TABLE,
-    ELECTION
+    ELECTION,
+    RATE_LIMITER,
+    READ_WRITE_LOCK
 }

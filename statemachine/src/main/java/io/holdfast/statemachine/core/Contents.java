@@ -33,7 +33,11 @@ public enum Contents {
     /** Sessions that have such entries, under the id of the dict. */
     DICT_HOLDERS(76, Kind.KIND_DICT),
     /** Delayed items of a queue, and their tickets. */
-    QUEUE_DELAYED(77, Kind.KIND_QUEUE);
+    QUEUE_DELAYED(77, Kind.KIND_QUEUE),
+    /** Read grants of a read/write lock that was deleted, or released by force. */
+    READ_GRANTS(15, Kind.KIND_READ_WRITE_LOCK),
+    /** Buckets of a rate limiter, with their timers. */
+    BUCKETS(17, Kind.KIND_RATE_LIMITER);
 
     private final int number;
     private final Kind kind;

@@ -25,6 +25,7 @@ import io.holdfast.statemachine.log.UserRequest;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.SessionRow;
+import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
@@ -373,8 +374,20 @@ public final class EntryApplier {
         } else if (timer.ticket() == ObjectExpiry.TICKET) {
             context.objects().expiry().onTimer(object);
         } else {
-            Waiter waiter = context.waiters().waiter(object, timer.ticket());
-            context.waiters().end(waiter, Waiter.End.TIMED_OUT);
+            WaiterRow waiter = rows.get(Tables.WAITERS, Waiter.key(object, timer.ticket()));
+            if (waiter != null) {
+                context.waiters().end(new Waiter(object, timer.ticket(), waiter), Waiter.End.TIMED_OUT);
+            } else {
+                expirePart(timer);
+            }
+        }
+    }
+
+    private void expirePart(Timers.Due timer) {
+        context.timers().disarm(timer.deadline(), timer.object(), timer.ticket());
+        ObjectRow object = ObjectRegistry.find(rows, timer.object());
+        if (object != null) { // otherwise a sweep removes the part
+            context.machine(object.getKind()).onTimer(context, timer.object(), timer.ticket());
         }
     }
 }

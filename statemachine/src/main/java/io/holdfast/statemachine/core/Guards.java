@@ -48,6 +48,11 @@ public final class Guards {
         if (lock != null && KeyLocks.isDeleted(context.rows(), lock)) {
             return false;
         }
+        if (lock != null && lock.getReaders() > 0 && lock.getToken() != guard.getToken()) {
+            return context.rows()
+                            .get(Tables.READ_TOKENS, Tables.READ_TOKENS.key(lock.getReadGrants(), guard.getToken()))
+                    != null;
+        }
         return lock != null && lock.getToken() != 0 && lock.getToken() == guard.getToken(); // 0: the lock is free
     }
 }

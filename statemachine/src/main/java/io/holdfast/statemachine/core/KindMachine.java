@@ -153,4 +153,13 @@ public interface KindMachine {
     default void onTimer(ApplyContext context, ObjectId object) {
         throw new IllegalStateException("the " + object + " arms no timer");
     }
+
+    /**
+     * Handles the expiry of a timer that the object armed for one of its parts. It is not called for a deleted object.
+     *
+     * @param ticket the revision that identifies the part; no waiter of the object has it
+     */
+    default void onTimer(ApplyContext context, ObjectId object, long ticket) {
+        throw new IllegalStateException("the " + object + " has no waiter with the ticket " + ticket);
+    }
 }

@@ -71,11 +71,17 @@ public final class Sweeps {
      */
     public <R extends MessageLite> SweepProgress remove(
             Table<R> table, long number, @Nullable Key from, int limit, Consumer<R> removed) {
+        return removeRows(table, number, from, limit, row -> removed.accept(row.row()));
+    }
+
+    /** Does the same as {@link #remove}, and passes each row with its key to {@code removed}. */
+    public <R extends MessageLite> SweepProgress removeRows(
+            Table<R> table, long number, @Nullable Key from, int limit, Consumer<View.Row<R>> removed) {
         Key all = table.key(number);
         List<View.Row<R>> rows = context.rows().some(table, from == null ? all : from, all.afterPrefix(), limit);
         for (View.Row<R> row : rows) {
             context.rows().delete(row);
-            removed.accept(row.row());
+            removed.accept(row);
             if (!context.mayContinue()) {
                 return new SweepProgress(row.key().next());
             }

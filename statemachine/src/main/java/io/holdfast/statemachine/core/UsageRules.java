@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.rows.ArrayChunkRow;
 import io.holdfast.statemachine.rows.ArrayRow;
+import io.holdfast.statemachine.rows.BucketRow;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.rows.ListRow;
@@ -55,7 +56,8 @@ final class UsageRules {
             Tables.NAMESPACE_ATTRIBUTES,
             Tables.ARRAYS,
             Tables.ARRAY_CHUNKS,
-            Tables.QUEUE_DELAYED);
+            Tables.QUEUE_DELAYED,
+            Tables.BUCKETS);
 
     private static final long OBJECT_BYTES = 256;
     private static final long ELEMENT_BYTES = 32;
@@ -86,6 +88,8 @@ final class UsageRules {
             return key.number(1) == 0 ? 0 : (long) Long.BYTES * chunk.getCellsCount();
         } else if (row instanceof ArrayRow array) {
             return Long.BYTES * Math.min(array.getLength(), FIRST_CELLS);
+        } else if (row instanceof BucketRow) {
+            return 2 * (ELEMENT_BYTES + key.lengthAfter(1)); // its timer has the key too
         } else if (row instanceof ObjectRow object) {
             long leader = object.getKind() == Kind.KIND_ELECTION ? Limits.CANDIDATE_BYTES : 0;
             return OBJECT_BYTES + leader + ObjectRights.nameOf(object).getBytes(StandardCharsets.UTF_8).length;

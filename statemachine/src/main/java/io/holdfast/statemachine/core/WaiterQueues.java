@@ -78,6 +78,9 @@ public final class WaiterQueues {
                     .setSequence(row.getSequence())
                     .setWaitedNanos(context.now() - row.getSince())
                     .setPermits(row.getPermits()));
+            if (row.getShared()) {
+                inspection.getFirstBuilder(listed).setShared(true);
+            }
             ticket = row.getAfter();
         }
         return inspection.build();

@@ -62,7 +62,10 @@ public final class ConditionMachine extends TypedMachine<ConditionRow, Condition
 
     private CommandOutcome await(
             ApplyContext context, ObjectId object, ConditionRow condition, LockRow lock, ConditionCommand command) {
-        CommandOutcome refusal = context.waiters().refusal(condition.getWaiters());
+        CommandOutcome refusal = DeadlockDetector.readerRefusal(context, lock(condition), lock, command.getOwnerTag());
+        if (refusal == null) {
+            refusal = context.waiters().refusal(condition.getWaiters());
+        }
         if (refusal != null) {
             return refusal;
         }

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The search follows the holders, with one read per step, and stops after {@link #MAX_STEPS}: the cost of an acquire
  * must not grow with the number of waiters.
+ *
+ * <p>A writer waits for all readers. So does a reader behind a writer that has no timeout. Each reader, and each waiter
+ * that is read to find such a writer, is a step too.
  */
 final class DeadlockDetector {
     /** Maximum number of waits that one search reads; it does not find a longer cycle. */
@@ -42,7 +45,7 @@ final class DeadlockDetector {
                 Comparator.comparingLong(Party::session).thenComparingLong(Party::tag);
     }
 
-    /** Wait for a lock, and the wait that led to it. */
+    /** Wait for a lock, and the wait that led to it. The ticket of the new wait is 0. */
     private record Step(@Nullable Step before, Party waiter, ObjectId lock, long ticket) {}
 
     private DeadlockDetector() {}
@@ -51,18 +54,49 @@ final class DeadlockDetector {
      * Returns why the current session may not wait for that lock: the holder, directly or not, waits for it. Null if it
      * may.
      */
-    static @Nullable CommandOutcome refusal(ApplyContext context, ObjectId lock, long tag) {
+    static @Nullable CommandOutcome refusal(ApplyContext context, ObjectId lock, long tag, boolean shared) {
         Party self = new Party(context.session().value(), tag);
-        Step last = search(context.rows(), self, new Step(null, self, lock, 0));
-        return last == null ? null : refused(context, last);
+        Step last = search(context.rows(), self, new Step(null, self, lock, 0), shared);
+        return last == null ? null : refused(context, last, self, "");
     }
 
-    private static @Nullable Step search(View view, Party self, Step first) {
+    /** Returns why an owner may not wait for the write lock or for its condition: it holds the read lock. Null if not. */
+    static @Nullable CommandOutcome readerRefusal(ApplyContext context, ObjectId object, LockRow lock, long tag) {
+        Party self = new Party(context.session().value(), tag);
+        return ReadGrants.find(context.rows(), lock, self.session(), tag) == null
+                ? null
+                : refused(
+                        context,
+                        new Step(null, self, object, 0),
+                        self,
+                        " Release the read lock before you wait for the write lock or for its condition.");
+    }
+
+    private static @Nullable Step search(View view, Party self, Step first, boolean shared) {
         Deque<Step> open = new ArrayDeque<>(List.of(first));
         TreeSet<Party> seen = new TreeSet<>(Party.ORDER);
         for (int steps = 0; steps < MAX_STEPS && !open.isEmpty(); steps++) {
             Step step = open.pop();
             LockRow lock = LockOwnership.find(view, step.lock());
+            if (lock != null && lock.getReaders() > 0 && LockOwnership.isFree(lock)) {
+                int cost = stepsToWriter(view, step, lock, shared, MAX_STEPS - steps);
+                steps += Math.abs(cost);
+                if (cost < 0) {
+                    continue;
+                }
+                LockRow own = ReadGrants.find(view, lock, self.session(), self.tag());
+                if (own != null && !LockLeases.has(own)) {
+                    return step;
+                }
+                for (LockRow grant : ReadGrants.oldest(view, lock, Math.max(1, MAX_STEPS - steps))) {
+                    steps++;
+                    Party reader = new Party(grant.getSession(), grant.getTag());
+                    if (!LockLeases.has(grant) && open.size() < MAX_STEPS && seen.add(reader)) {
+                        waitsOf(view, step, reader, MAX_STEPS - open.size()).forEach(open::push);
+                    }
+                }
+                continue;
+            }
             // A deleted lock has waiters until later entries have refused them.
             if (lock == null || LockOwnership.isFree(lock) || !lock.getCertain() || LockLeases.has(lock)) {
                 continue;
@@ -78,6 +112,33 @@ final class DeadlockDetector {
         return null;
     }
 
+    /**
+     * Returns the number of waiters that were read to learn that the wait cannot end before all readers have left; the
+     * negated number, at most -1, if it may end earlier.
+     */
+    private static int stepsToWriter(View view, Step step, LockRow lock, boolean isNewWaitShared, int limit) {
+        if (step.ticket() == 0
+                ? !isNewWaitShared
+                : !waiter(view, step.lock(), step.ticket()).getShared()) {
+            return 0;
+        }
+        int read = 1;
+        for (long ticket = lock.getWaiters().getHead();
+                ticket != 0 && ticket != step.ticket() && read < limit;
+                read++) {
+            WaiterRow earlier = waiter(view, step.lock(), ticket);
+            if (earlier.getCertain() && !earlier.getShared()) {
+                return read;
+            }
+            ticket = earlier.getAfter();
+        }
+        return -read;
+    }
+
+    private static WaiterRow waiter(View view, ObjectId lock, long ticket) {
+        return view.require(Tables.WAITERS, Tables.WAITERS.key(lock.value(), ticket));
+    }
+
     private static List<Step> waitsOf(View view, Step before, Party owner, int limit) {
         List<Step> steps = new ArrayList<>();
         var prefix = Tables.OWNER_WAITS.key(owner.session(), owner.tag());
@@ -91,29 +152,34 @@ final class DeadlockDetector {
         return steps;
     }
 
-    private static CommandOutcome refused(ApplyContext context, Step last) {
+    private static CommandOutcome refused(ApplyContext context, Step last, Party self, String remedy) {
         List<DeadlockLink> links = new ArrayList<>();
+        Party holder = self;
         for (Step step = last; step != null; step = step.before()) {
-            links.add(link(context, step));
+            links.add(link(context, step, holder));
+            holder = step.waiter();
         }
         Collections.reverse(links);
         String cycle = links.stream().map(DeadlockDetector::describe).collect(Collectors.joining("; "));
         return new CommandOutcome.Refused(Refusal.newBuilder()
                 .setCode(RefusalCode.DEADLOCK)
                 .addAllDeadlock(links)
-                .setDetail("The wait would be a deadlock: " + cycle + ".")
+                .setDetail("The wait would be a deadlock: " + cycle + "." + remedy)
                 .build());
     }
 
-    private static DeadlockLink link(ApplyContext context, Step step) {
+    private static DeadlockLink link(ApplyContext context, Step step, Party holder) {
         LockRow lock = LockOwnership.require(context.rows(), step.lock());
+        LockRow grant = LockOwnership.isFree(lock)
+                ? ReadGrants.require(context.rows(), lock, holder.session(), holder.tag())
+                : lock;
         DeadlockLink.Builder link = LockOwnership.link(context.rows(), step.lock(), lock)
                 .setWaiter(Sessions.owner(
                         context.rows(),
                         new SessionId(step.waiter().session()),
                         step.waiter().tag()))
-                .setHolder(LockOwnership.holder(context.rows(), lock))
-                .setHeldNanos(context.now() - lock.getSince());
+                .setHolder(LockOwnership.holder(context.rows(), grant))
+                .setHeldNanos(context.now() - grant.getSince());
         if (step.ticket() != 0) {
             WaiterRow row = context.waiters().waiter(step.lock(), step.ticket()).row();
             link.setWaitedNanos(context.now() - row.getSince());

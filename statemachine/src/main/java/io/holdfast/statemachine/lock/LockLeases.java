@@ -34,8 +34,13 @@ final class LockLeases {
 
     /** Applies the lease of a further hold. The code that has the earlier holds relies on its time, so it never shrinks. */
     static LockRow lengthen(ApplyContext context, ObjectId object, LockRow held, long nanos) {
-        boolean isLonger = has(held) && context.timers().deadlineIn(nanos) > held.getLeaseUntil();
+        boolean isLonger = isLonger(context, held, nanos);
         return isLonger ? set(context, object, held, nanos) : held;
+    }
+
+    /** Returns whether the grant has a lease that ends before that time from now. */
+    static boolean isLonger(ApplyContext context, LockRow held, long nanos) {
+        return has(held) && context.timers().deadlineIn(nanos) > held.getLeaseUntil();
     }
 
     static LockRow remove(ApplyContext context, ObjectId object, LockRow lock) {

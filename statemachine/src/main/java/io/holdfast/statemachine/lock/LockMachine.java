@@ -71,6 +71,9 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
                 && LockOwnership.isHolder(lock, context.session().value(), command.getOwnerTag())) {
             return acquireAgain(context, object, lock, command.getLeaseNanos());
         }
+        if (ReadGrants.excludeWriters(lock)) {
+            return await(context, object, lock, command, false);
+        }
         if (LockOwnership.isFree(lock)
                 && !LockOwnership.isClosed(lock)
                 && lock.getWaiters().getLength() == 0) {
@@ -83,16 +86,24 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
             write(context, object, granted);
             return LockOwnership.acquired(context, object, granted, context.revision());
         }
+        return await(context, object, lock, command, false);
+    }
+
+    /** Lets an acquire wait; if {@code shared}, for the read lock. */
+    CommandOutcome await(ApplyContext context, ObjectId object, LockRow lock, LockAcquire command, boolean shared) {
         Timeout timeout = new Timeout(command.hasTimeoutNanos(), command.getTimeoutNanos());
-        CommandOutcome deadlock = !timeout.isGiven() && lock.getRefusesDeadlock()
-                ? DeadlockDetector.refusal(context, object, command.getOwnerTag())
-                : null;
+        CommandOutcome deadlock =
+                timeout.isGiven() ? null : DeadlockDetector.readerRefusal(context, object, lock, command.getOwnerTag());
+        if (deadlock == null && !timeout.isGiven() && lock.getRefusesDeadlock()) {
+            deadlock = DeadlockDetector.refusal(context, object, command.getOwnerTag(), shared);
+        }
         if (deadlock != null) {
             return deadlock;
         }
         WaiterRow.Builder waiter = WaiterRow.newBuilder()
                 .setTag(command.getOwnerTag())
                 .setLease(command.getLeaseNanos())
+                .setShared(shared)
                 .setCertain(lock.getCertain() && !timeout.isGiven());
         return park(
                 context,
@@ -146,7 +157,12 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         if (!LockOwnership.isFree(lock) && LockOwnership.isOwned(lock)) {
             forced.setHolder(LockOwnership.holder(context.rows(), lock));
         }
-        LockRow open = lock.toBuilder().setClosedUntil(0).build();
+        if (lock.getReaders() > 0) {
+            forced.setWasHeld(true);
+        }
+        LockRow open = ReadGrants.removeAll(context, object, lock).toBuilder()
+                .setClosedUntil(0)
+                .build();
         if (lock.getClosedUntil() != 0) {
             context.timers().disarm(lock.getClosedUntil(), object, 0);
         }
@@ -189,7 +205,9 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         ObjectId object = waiter.object();
         LockRow lock = require(context.rows(), object);
         WaitQueue rest = context.waiters().end(lock.getWaiters(), waiter, end);
-        write(context, object, lock.toBuilder().setWaiters(rest).build());
+        LockRow after = lock.toBuilder().setWaiters(rest).build();
+        // A writer that leaves may have kept readers waiting.
+        write(context, object, ReadGrants.areAllowed(lock) ? LockOwnership.grantNext(context, object, after) : after);
         if (waiter.row().getCondition().getHow() == ConditionWoken.How.NOTIFIED) {
             // Its session ended before the client could react to the notification.
             ConditionMachine.notifyNext(
@@ -227,7 +245,7 @@ public final class LockMachine extends TypedMachine<LockRow, LockCommand> {
         if (lock.getClosedUntil() != 0) {
             context.timers().disarm(lock.getClosedUntil(), object, 0);
         }
-        LockOwnership.release(context, object, lock);
+        LockOwnership.release(context, object, ReadGrants.removeAll(context, object, lock));
         delete(context, object);
         return lock.getWaiters().getLength() > 0;
     }

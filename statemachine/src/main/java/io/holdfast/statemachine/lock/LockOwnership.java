@@ -137,7 +137,7 @@ final class LockOwnership {
         LockRow now = lock;
         while (isFree(now) && !isClosed(now)) {
             Waiter first = context.waiters().first(object, now.getWaiters());
-            if (first == null) {
+            if (first == null || (ReadGrants.excludeWriters(now) && !first.row().getShared())) {
                 return now;
             }
             now = context.waiters().isSessionEnding(first)
@@ -154,6 +154,9 @@ final class LockOwnership {
     private static LockRow grantNext(ApplyContext context, ObjectId object, LockRow lock, Waiter first) {
         if (context.access().grantRefusal(first) != null) {
             return skip(context, object, lock, first, Waiter.End.DENIED);
+        }
+        if (first.row().getShared()) {
+            return ReadGrants.serve(context, object, lock, first);
         }
         CommandOutcome stale = context.guards().refusal(first.row().getGuardsList(), object);
         return stale == null
@@ -229,7 +232,7 @@ final class LockOwnership {
 
     /** Releases the lock, whoever holds it. The caller writes the row. */
     static LockRow release(ApplyContext context, ObjectId object, LockRow lock) {
-        if (!isFree(lock) && isOwned(lock)) {
+        if (!isFree(lock) && isOwned(lock) && !ReadGrants.hasAny(context.rows(), lock, lock.getSession())) {
             context.sessions().removeHolding(new SessionId(lock.getSession()), object);
         }
         if (!isFree(lock)) {
@@ -262,8 +265,7 @@ final class LockOwnership {
         return acquired(context, object, lock, ticket, context.now());
     }
 
-    private static CommandOutcome acquired(
-            ApplyContext context, ObjectId object, LockRow lock, long ticket, long since) {
+    static CommandOutcome acquired(ApplyContext context, ObjectId object, LockRow lock, long ticket, long since) {
         LockAcquired.Builder acquired = LockAcquired.newBuilder()
                 .setToken(lock.getToken())
                 .setHoldCount(lock.getHolds())

@@ -18,10 +18,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Builds the wait-for graph of all locks, for operators. Unlike {@link DeadlockDetector}, it includes waits with a
@@ -49,12 +49,14 @@ public final class LockWaitGraph {
     public static WaitGraph of(ReadContext context) {
         List<View.Row<ParkedRow>> parked = context.view().scan(Tables.PARKED, Tables.PARKED.key(), EXAMINED);
         List<DeadlockLink> links = parked.stream()
-                .flatMap(row -> link(context, row.row()).stream())
+                .flatMap(row -> links(context, row.row()))
+                .limit(EXAMINED)
                 .toList();
         Map<Party, Set<Party>> awaited = new TreeMap<>(Party.ORDER);
         links.forEach(link -> awaited.computeIfAbsent(Party.of(link.getWaiter()), party -> new TreeSet<>(Party.ORDER))
                 .add(Party.of(link.getHolder())));
-        WaitGraph.Builder graph = WaitGraph.newBuilder().setIncomplete(parked.size() == EXAMINED);
+        WaitGraph.Builder graph =
+                WaitGraph.newBuilder().setIncomplete(parked.size() == EXAMINED || links.size() == EXAMINED);
         int[] steps = {100 * EXAMINED};
         for (DeadlockLink link : links) {
             if (reaches(awaited, Party.of(link.getHolder()), Party.of(link.getWaiter()), steps)) {
@@ -86,19 +88,22 @@ public final class LockWaitGraph {
         return false;
     }
 
-    private static Optional<DeadlockLink> link(ReadContext context, ParkedRow parked) {
+    /** Returns a link to the holder of the awaited lock, or to each of its first readers. */
+    private static Stream<DeadlockLink> links(ReadContext context, ParkedRow parked) {
         View view = context.view();
         ObjectId object = new ObjectId(parked.getObject());
         LockRow lock = LockOwnership.find(view, object);
-        if (lock == null || lock.getElection() || LockOwnership.isFree(lock) || !LockOwnership.isOwned(lock)) {
-            return Optional.empty();
+        if (lock == null || lock.getElection() || !LockOwnership.isOwned(lock)) {
+            return Stream.empty();
         }
+        List<LockRow> grants = LockOwnership.isFree(lock) ? ReadGrants.oldest(view, lock, LISTED) : List.of(lock);
         WaiterRow waiter = view.require(Tables.WAITERS, Tables.WAITERS.key(object.value(), parked.getTicket()));
-        return Optional.of(LockOwnership.link(view, object, lock)
-                .setWaiter(Sessions.owner(view, new SessionId(waiter.getSession()), waiter.getTag()))
-                .setWaitedNanos(context.now() - waiter.getSince())
-                .setHolder(LockOwnership.holder(view, lock))
-                .setHeldNanos(context.now() - lock.getSince())
-                .build());
+        return grants.stream()
+                .map(grant -> LockOwnership.link(view, object, lock)
+                        .setWaiter(Sessions.owner(view, new SessionId(waiter.getSession()), waiter.getTag()))
+                        .setWaitedNanos(context.now() - waiter.getSince())
+                        .setHolder(LockOwnership.holder(view, grant))
+                        .setHeldNanos(context.now() - grant.getSince())
+                        .build());
     }
 }

@@ -12,6 +12,7 @@ import io.holdfast.statemachine.rows.ArrayRow;
 import io.holdfast.statemachine.rows.BacklogRow;
 import io.holdfast.statemachine.rows.BarrierRoundRow;
 import io.holdfast.statemachine.rows.BarrierRow;
+import io.holdfast.statemachine.rows.BucketRow;
 import io.holdfast.statemachine.rows.ChargeRow;
 import io.holdfast.statemachine.rows.ConditionRow;
 import io.holdfast.statemachine.rows.DictEntryRow;
@@ -40,6 +41,7 @@ import io.holdfast.statemachine.rows.ParkedRow;
 import io.holdfast.statemachine.rows.QueueConsumerRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.statemachine.rows.ReadTokenRow;
 import io.holdfast.statemachine.rows.RevocationRow;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
 import io.holdfast.statemachine.rows.SemaphoreRow;
@@ -196,6 +198,13 @@ public final class Tables {
     /** Delayed items of queues: {@code contents | deadline | ticket -> QueueItemRow}. */
     public static final Table<QueueItemRow> QUEUE_DELAYED =
             table(77, "QUEUE_DELAYED", QueueItemRow.parser(), ClusterVersions.DELAYED_ITEMS);
+    /** Tokens of the readers of read/write locks: {@code read grants | token -> ReadTokenRow}. */
+    public static final Table<ReadTokenRow> READ_TOKENS =
+            table(87, "READ_TOKENS", ReadTokenRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
+
+    /** Buckets of rate limiters that are not full: {@code object | key -> BucketRow}. */
+    public static final Table<BucketRow> BUCKETS =
+            table(96, "BUCKETS", BucketRow.parser(), ClusterVersions.RATE_LIMITERS);
 
     private Tables() {}
 

@@ -75,6 +75,18 @@ final class ConditionModel extends ObjectModel {
 
     @Override
     public void apply(WorldModel world, Command command) {
+        LockOwner party = new LockOwner(world.session(), command.getCondition().getOwnerTag());
+        if (command.getCondition().hasWait()
+                && lock(world).isReader(party)
+                && lock(world)
+                                .notHeld(
+                                        world,
+                                        party.tag(),
+                                        command.getCondition().getToken())
+                        == null) {
+            world.refused(RefusalCode.DEADLOCK);
+            return;
+        }
         ConditionCommand operation = command.getCondition();
         RefusalCode refusal = lock(world).notHeld(world, operation.getOwnerTag(), operation.getToken());
         if (refusal != null) {

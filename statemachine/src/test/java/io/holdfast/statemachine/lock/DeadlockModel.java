@@ -16,17 +16,15 @@ final class DeadlockModel {
 
     /** Returns whether a wait of the owner for that lock would be a deadlock. */
     static boolean wouldClose(WorldModel world, LockModel lock, LockOwner party) {
-        LockOwner holder = lock.certainHolder();
-        Set<LockOwner> reached = new LinkedHashSet<>();
-        boolean grew = holder != null && reached.add(holder);
+        Set<LockOwner> reached = new LinkedHashSet<>(lock.blockers(null).keySet());
+        boolean grew = true;
         while (grew) {
             grew = false;
             for (LockModel other : locks(world).toList()) {
-                LockOwner next = other.certainHolder();
-                boolean waitedFor = next != null
-                        && other.certainWaits().stream()
-                                .anyMatch(wait -> reached.contains(new LockOwner(wait.session(), wait.tag())));
-                grew |= waitedFor && reached.add(next);
+                for (ModelWait wait : other.certainWaits()) {
+                    grew |= reached.contains(new LockOwner(wait.session(), wait.tag()))
+                            && reached.addAll(other.blockers(wait).keySet());
+                }
             }
         }
         return reached.contains(party);
@@ -68,8 +66,8 @@ final class DeadlockModel {
         LockOwner holder = LockOwner.of(link.getHolder());
         return locks(world)
                 .anyMatch(lock -> lock.isNamedBy(link)
-                        && holder.equals(lock.certainHolder())
                         && WaitQueueRows.owner(holder.session(), holder.tag()).equals(link.getHolder())
-                        && link.getHeldNanos() == world.now() - lock.since());
+                        && Long.valueOf(world.now() - link.getHeldNanos())
+                                .equals(lock.certainGrants().get(holder)));
     }
 }

@@ -70,7 +70,12 @@ class LockModel extends ObjectModel {
     record Comeback(long condition, int holds, How how) {}
 
     LockModel(long id, Parameters parameters) {
-        super(id, parameters.hasRlock() ? Kind.KIND_RLOCK : Kind.KIND_LOCK, parameters);
+        this(id, parameters.hasRlock() ? Kind.KIND_RLOCK : Kind.KIND_LOCK, parameters, parameters);
+    }
+
+    /** Creates an object with its own parameters that follows the rules of a Lock or an RLock with {@code parameters}. */
+    LockModel(long id, Kind kind, Parameters own, Parameters parameters) {
+        super(id, kind, own);
         LockParameters lock = parameters.getLock();
         reentrant = parameters.hasRlock();
         owned = lock.getOwnership() == Ownership.OWNERSHIP_SESSION;
@@ -84,6 +89,38 @@ class LockModel extends ObjectModel {
     /** Returns whether the lock is neither held, nor awaited, nor closed. */
     boolean isIdle() {
         return token == 0 && closedUntil == 0 && queue.isEmpty();
+    }
+
+    /** Returns whether the lock is neither held nor closed. */
+    final boolean isOpen() {
+        return token == 0 && closedUntil == 0;
+    }
+
+    final boolean isHeld() {
+        return token != 0;
+    }
+
+    /** Returns whether readers keep writers out. */
+    boolean excludesWriters() {
+        return false;
+    }
+
+    boolean isReader(LockOwner party) {
+        return false;
+    }
+
+    /**
+     * Returns the owners that must release the lock before a wait can end, each with the time of its grant.
+     *
+     * @param wait null for the wait of the current command
+     */
+    Map<LockOwner, Long> blockers(@Nullable ModelWait wait) {
+        return certainGrants();
+    }
+
+    /** Returns the holders that nothing but their own release removes, each with the time of its grant. */
+    Map<LockOwner, Long> certainGrants() {
+        return certainHolder() == null ? Map.of() : Map.of(certainHolder(), since);
     }
 
     /** Returns the id that a grant names; 0 unless this is the lock of a key. */
@@ -161,14 +198,13 @@ class LockModel extends ObjectModel {
 
     private void acquire(WorldModel world, Command command, LockAcquire acquire) {
         LockOwner party = new LockOwner(world.session(), acquire.getOwnerTag());
-        boolean endless = !acquire.hasTimeoutNanos();
         if (reentrant && isHeldBy(party)) {
             holds++;
             if (leaseUntil != 0 && world.now() + acquire.getLeaseNanos() > leaseUntil) {
                 lease(world, acquire.getLeaseNanos());
             }
             world.done(was -> withLease(world, acquired(token, holds, was.getRevision()), world.now()));
-        } else if (token == 0 && closedUntil == 0 && queue.isEmpty()) {
+        } else if (token == 0 && closedUntil == 0 && queue.isEmpty() && !excludesWriters()) {
             lease(world, acquire.getLeaseNanos());
             grant(
                     world,
@@ -178,8 +214,17 @@ class LockModel extends ObjectModel {
                     1,
                     0,
                     was -> withLease(world, acquired(was.getRevision(), 1, was.getRevision()), world.now()));
-        } else if (!endless && acquire.getTimeoutNanos() == 0) {
+        } else {
+            await(world, party, acquire);
+        }
+    }
+
+    void await(WorldModel world, LockOwner party, LockAcquire acquire) {
+        boolean endless = !acquire.hasTimeoutNanos();
+        if (!endless && acquire.getTimeoutNanos() == 0) {
             world.timedOut();
+        } else if (endless && isReader(party)) {
+            world.refused(RefusalCode.DEADLOCK);
         } else if (endless && refuses && DeadlockModel.wouldClose(world, this, party)) {
             world.refused(
                     Invariant.DEADLOCKS,
@@ -241,7 +286,7 @@ class LockModel extends ObjectModel {
         return acquired(was.getRevision(), 1, ticket > 0 && ticket < was.getRevision() ? ticket : 0);
     }
 
-    private Reply.Builder acquired(long token, int holds, long ticket) {
+    Reply.Builder acquired(long token, int holds, long ticket) {
         return Reply.newBuilder()
                 .setLock(LockReply.newBuilder()
                         .setAcquired(LockAcquired.newBuilder()
@@ -334,8 +379,9 @@ class LockModel extends ObjectModel {
     }
 
     private void force(WorldModel world) {
-        LockForced.Builder forced =
-                LockForced.newBuilder().setWasHeld(token != 0).setToken(token);
+        LockForced.Builder forced = LockForced.newBuilder()
+                .setWasHeld(releaseReaders(world) || token != 0)
+                .setToken(token);
         if (token != 0 && owned) {
             forced.setHolder(WaitQueueRows.owner(holder, tag));
         }
@@ -343,6 +389,11 @@ class LockModel extends ObjectModel {
         free(world);
         passOn(world);
         world.done(Reply.newBuilder().setLock(LockReply.newBuilder().setForced(forced)));
+    }
+
+    /** Ends all read grants, and returns whether there were any. */
+    boolean releaseReaders(WorldModel world) {
+        return false;
     }
 
     /** Releases the lock, with all holds. */
@@ -402,7 +453,7 @@ class LockModel extends ObjectModel {
         return back != null && back.how() == How.NOTIFIED;
     }
 
-    private void passOn(WorldModel world, ModelWait first) {
+    void passOn(WorldModel world, ModelWait first) {
         world.unpark(first);
         LockOwner party = new LockOwner(first.session(), first.tag());
         Comeback back = comebacks.remove(first);
@@ -478,6 +529,7 @@ class LockModel extends ObjectModel {
         LockRow row = view.require(Tables.LOCKS, Tables.LOCKS.key(id));
         unless(
                 row.getToken() != 0
+                        || excludesWriters()
                         || row.getClosedUntil() != 0
                         || row.getWaiters().getHead() == 0
                         || WaitQueueRows.isServed(view, this),

@@ -59,6 +59,7 @@ final class EntryReplay {
         world.ends.removeHandles();
         world.garbage.resume(after, applied);
         world.lives.sweep(after);
+        world.waits.parts.sweep(after);
         world.serving.resume();
         world.reported.end();
         world.keys.entryEnds(after);

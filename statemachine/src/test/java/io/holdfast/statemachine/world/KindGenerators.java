@@ -51,6 +51,10 @@ final class KindGenerators {
 
     /** Returns whether a command to an object is for objects of that kind. */
     static boolean isFor(Command command, Kind kind) {
+        if (command.getLock().getShared() || (command.hasLock() && kind == Kind.KIND_READ_WRITE_LOCK)) {
+            return kind == Kind.KIND_READ_WRITE_LOCK
+                    && command.getLock().getKey().isEmpty();
+        }
         if (!command.getLock().getKey().isEmpty()) {
             return kind == Kind.KIND_LOCK_TABLE;
         }

@@ -128,6 +128,11 @@ public abstract class ObjectModel {
         throw new AssertionError("a " + kind + " has no alarms");
     }
 
+    /** Called when one of the {@link PartTimers} of the object fires. */
+    public void onTimer(WorldModel world, long ticket) {
+        throw new AssertionError("a " + kind + " has no parts with timers");
+    }
+
     /** Returns the references of the object. An object that it refers to twice is in the list twice. */
     public List<Long> references() {
         return List.of();

@@ -94,7 +94,7 @@ final class ProgressSnapshot {
     boolean isArmed(WaitModel.Alarm alarm) {
         ModelWait wait = alarm.waiter();
         Waiter waiter = wait == null
-                ? new Waiter(alarm.object(), alarm.order())
+                ? new Waiter(alarm.object(), alarm.ticket())
                 : parked.get(new RecordingStore.Reply(wait.session(), wait.sequence()));
         return waiter != null
                 && waiter.object() == alarm.object()

@@ -3,6 +3,7 @@ package io.holdfast.statemachine.world;
 
 import static io.holdfast.statemachine.world.Violation.unless;
 
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.rows.MetaRow;
@@ -193,7 +194,10 @@ final class RowsCheck {
     }
 
     private boolean isAlive(long object) {
-        return world.objects.containsKey(object) && !world.garbage.isGarbage(object);
+        // A sweep also removes the holdings of readers that a forced release has ended.
+        return world.objects.containsKey(object)
+                && world.objects.get(object).kind != Kind.KIND_READ_WRITE_LOCK
+                && !world.garbage.isGarbage(object);
     }
 
     /** Returns whether later entries remove handles or outcomes of the session. */
@@ -330,7 +334,7 @@ final class RowsCheck {
             boolean isRight = deadline == alarm.deadline()
                     && object == alarm.object()
                     && (wait == null
-                            ? ticket == alarm.order()
+                            ? ticket == alarm.ticket()
                             : waiter != null
                                     && waiter.getSession() == wait.session()
                                     && waiter.getSequence() == wait.sequence());

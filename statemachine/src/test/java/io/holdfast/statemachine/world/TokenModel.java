@@ -14,12 +14,23 @@ final class TokenModel {
     private final TreeMap<Long, Long> current = new TreeMap<>();
     private final List<Guard> given = new ArrayList<>();
     private long last;
+    /** Locks of the current read grants, by their tokens. */
+    final TreeMap<Long, Long> shared = new TreeMap<>();
 
     /** Adds a grant. Its token must be greater than all earlier ones. */
     void grant(long lock, long token) {
+        add(lock, token);
+        current.put(lock, token);
+    }
+
+    void grantShared(long lock, long token) {
+        add(lock, token);
+        shared.put(token, lock);
+    }
+
+    private void add(long lock, long token) {
         unless(token > last, Invariant.TOKENS_GROW, "token %s of lock %s after %s", token, lock, last);
         last = token;
-        current.put(lock, token);
         given.add(Guard.newBuilder().setLock(lock).setToken(token).build());
     }
 
@@ -33,7 +44,8 @@ final class TokenModel {
 
     /** Returns whether the token of the guard is current. */
     boolean holds(Guard guard) {
-        return guard.getToken() != 0 && guard.getToken() == current.getOrDefault(guard.getLock(), 0L);
+        return (guard.getToken() != 0 && guard.getToken() == current.getOrDefault(guard.getLock(), 0L))
+                || Long.valueOf(guard.getLock()).equals(shared.get(guard.getToken()));
     }
 
     /** Returns a current or recent token with its lock; null if there was none yet. */

@@ -171,6 +171,8 @@ public final class UsageRecount {
                                         ? 0
                                         : 8L * chunk.row().getCellsCount());
             case KIND_ELECTION -> 4_096;
+            case KIND_RATE_LIMITER ->
+                sum(Tables.BUCKETS, id, bucket -> 64L + 2L * bucket.key().lengthAfter(1));
             default -> 0;
         };
     }

@@ -13,6 +13,7 @@ final class WaitModel {
     final TreeSet<Alarm> alarms = new TreeSet<>(Comparator.comparingLong(Alarm::deadline)
             .thenComparingLong(Alarm::object)
             .thenComparingLong(Alarm::order));
+    final PartTimers parts = new PartTimers(this);
     private final WorldModel world;
     private long parked;
 
@@ -21,7 +22,13 @@ final class WaitModel {
             long deadline,
             long object,
             long order,
-            @Nullable ModelWait waiter) {
+            @Nullable ModelWait waiter,
+            long ticket) {
+        /** Creates an alarm that is not one of the {@link PartTimers}. Without a waiter, its ticket is its order. */
+        Alarm(long deadline, long object, long order, @Nullable ModelWait waiter) {
+            this(deadline, object, order, waiter, order);
+        }
+
         static Alarm of(ModelWait wait) {
             return new Alarm(wait.deadline(), wait.object(), wait.order(), wait);
         }
@@ -42,6 +49,10 @@ final class WaitModel {
                 session, sequence, tag, object.id, world.now(), deadline, ++parked, permits, world.guards);
         enter(wait, object);
         return wait;
+    }
+
+    long nextOrder() {
+        return ++parked;
     }
 
     private long end(long timeout) {
@@ -120,6 +131,9 @@ final class WaitModel {
 
     private void fire(Alarm alarm) {
         world.touchedObjects.add(alarm.object());
+        if (parts.fire(alarm, world)) {
+            return;
+        }
         ModelWait waiter = alarm.waiter();
         ObjectModel deleted = world.serving.deleted.get(alarm.object());
         if (waiter != null && deleted != null) {

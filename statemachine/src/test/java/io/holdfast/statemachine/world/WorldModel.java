@@ -221,6 +221,12 @@ public final class WorldModel {
         return reported.done(invariant, toSession, ofSequence, was -> reply);
     }
 
+    /** Expects a reply to a command that depends on the reply of the kernel, and returns its revision. */
+    public long done(Invariant invariant, long toSession, long ofSequence, Function<Reply, Reply.Builder> right) {
+        serving.catchUp(0);
+        return reported.done(invariant, toSession, ofSequence, right);
+    }
+
     public void acknowledged() {
         done(CommonReplies.acknowledged());
     }
@@ -294,6 +300,15 @@ public final class WorldModel {
         refused(wait, Invariant.GUARDS, RefusalCode.STALE_TOKEN, refusal -> true);
     }
 
+    /** Notes that a read grant with that token begins or ends. */
+    public void share(long lock, long token, boolean isHeld) {
+        if (isHeld) {
+            tokens.grantShared(lock, token);
+        } else {
+            tokens.shared.remove(token);
+        }
+    }
+
     /** Notes that the lock was released. */
     public void released(long lock) {
         tokens.release(lock);
@@ -334,6 +349,10 @@ public final class WorldModel {
     /** Removes a wait that has ended. */
     public void unpark(ModelWait wait) {
         waits.unpark(wait);
+    }
+
+    public PartTimers parts() {
+        return waits.parts;
     }
 
     public void arm(long deadline, ObjectModel object) {

@@ -29,6 +29,7 @@ public final class HeldLocks {
     private final Set<LockHold> unowned = Collections.newSetFromMap(new WeakHashMap<>());
 
     private final OpenReleases openReleases = new OpenReleases();
+    private final boolean areShared;
 
     /**
      * Key of a lock and an owner; {@code part} is the key within a lock table, or empty. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
@@ -45,6 +46,15 @@ public final class HeldLocks {
         public int hashCode() {
             return Long.hashCode(31 * lock + owner) ^ part.hashCode();
         }
+    }
+
+    HeldLocks(boolean areShared) {
+        this.areShared = areShared;
+    }
+
+    /** Returns whether these are the holds of read locks. */
+    boolean areShared() {
+        return areShared;
     }
 
     OpenReleases openReleases() {

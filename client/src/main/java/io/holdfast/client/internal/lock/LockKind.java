@@ -24,12 +24,22 @@ import java.time.Duration;
 
 /** Describes locks, both plain and reentrant ones, and single keys of lock tables. */
 public final class LockKind implements KindDescriptor<LockInfo> {
-    public static final LockKind KIND = new LockKind();
+    public static final LockKind KIND = new LockKind(false);
 
-    private LockKind() {}
+    /** Describes the read lock of a read/write lock by its oldest grant. {@link #KIND} describes its write lock. */
+    static final LockKind READ_LOCK = new LockKind(true);
+
+    private final boolean isReadLock;
+
+    private LockKind(boolean isReadLock) {
+        this.isReadLock = isReadLock;
+    }
 
     @Override
     public LockInfo info(ObjectIdentity object, Inspection inspection) {
+        if (inspection.hasReadWriteLock()) {
+            return info(object, ReadWriteLockKind.asRLock(inspection, isReadLock));
+        }
         LockParameters lock = inspection.getParameters().getLock();
         boolean isKey = inspection.hasLockTable();
         RLockParameters rlock = isKey
@@ -55,7 +65,7 @@ public final class LockKind implements KindDescriptor<LockInfo> {
 
     @Override
     public RemoteMutex open(ObjectRef object, LockInfo info, CommandExecutor executor, DynamicCodec codec) {
-        return info.object().kind() == ObjectKind.RLOCK
+        return info.object().kind() != ObjectKind.LOCK
                 ? new RemoteRLock(object, new RLockOptions(info.lockDelay(), info.onDeadlock()), executor)
                 : new RemoteLock(object, new LockOptions(info.owned(), info.lockDelay(), info.onDeadlock()), executor);
     }

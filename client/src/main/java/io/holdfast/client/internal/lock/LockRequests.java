@@ -47,6 +47,11 @@ final class LockRequests {
     private final CommandExecutor executor;
     private final HeldLocks heldLocks;
 
+    /** The holds of read locks. An owner can hold both modes of a lock, so they are kept apart. */
+    private static final class ReadHolds {
+        final HeldLocks holds = new HeldLocks(true);
+    }
+
     private LockRequests(
             ObjectRef object,
             String key,
@@ -74,8 +79,13 @@ final class LockRequests {
         return new LockRequests(object, "", 0, true, true, LockRequests::thread, executor, heldLocks(executor));
     }
 
+    static LockRequests ofReadLock(ObjectRef object, CommandExecutor executor) {
+        HeldLocks holds = executor.client().state(ReadHolds.class, ReadHolds::new).holds;
+        return new LockRequests(object, "", 0, true, true, LockRequests::thread, executor, holds);
+    }
+
     private static HeldLocks heldLocks(CommandExecutor executor) {
-        return executor.client().state(HeldLocks.class, HeldLocks::new);
+        return executor.client().state(HeldLocks.class, () -> new HeldLocks(false));
     }
 
     LockRequests ownedBy(LongSupplier tag) {
@@ -141,7 +151,7 @@ final class LockRequests {
     }
 
     TypedQuery<LockInfo> inspection() {
-        return Inspections.of(object.id(), key, LockKind.KIND);
+        return Inspections.of(object.id(), key, heldLocks.areShared() ? LockKind.READ_LOCK : LockKind.KIND);
     }
 
     /** Returns a query whether the token is the current one of the lock. */
@@ -344,7 +354,8 @@ final class LockRequests {
     }
 
     private Command.Builder command(LockCommand.Builder lock) {
-        return Command.newBuilder().setLock(lock.setObject(object.id()).setKey(key));
+        return Command.newBuilder()
+                .setLock(lock.setObject(object.id()).setKey(key).setShared(heldLocks.areShared()));
     }
 
     LeaseLostException lost(long token, @Nullable String why) {

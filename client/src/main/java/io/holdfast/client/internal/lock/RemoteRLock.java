@@ -10,7 +10,7 @@ import io.holdfast.protocol.v1.Parameters;
 import java.time.Duration;
 
 /** A reentrant lock whose owner is a thread of the client. */
-public sealed class RemoteRLock extends RemoteMutex implements SharedRLock permits RemoteKeyLock {
+public sealed class RemoteRLock extends RemoteMutex implements SharedRLock permits RemoteKeyLock, RemoteReadLock {
     private final RLockOptions options;
 
     RemoteRLock(ObjectRef object, RLockOptions options, CommandExecutor executor) {

@@ -40,6 +40,7 @@ public final class SessionKeeper implements AutoCloseable {
     private final SessionThread thread;
     private final CompletableFuture<Void> firstOpened = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final ConnectAttempts attempts;
     private final HomeCluster cluster = new HomeCluster();
     private volatile Session session;
@@ -165,7 +166,13 @@ public final class SessionKeeper implements AutoCloseable {
     private void end() {
         search.leave("The client is closed");
         session.end(SessionKeeper::closedException);
+        ended.complete(null);
         thread.shutdown();
+    }
+
+    /** Runs a task that does not block when the client is closed, or now if it is closed already. */
+    public void whenEnded(Runnable task) {
+        CompletableFuture<?> unused = ended.thenRun(task);
     }
 
     /** Creates the exception for calls after the client was closed. */
