@@ -15,7 +15,7 @@ final class FencingChecker implements Checker {
 
     @Override
     public void check(History history, Findings findings) {
-        for (List<Operation> lock : history.objects("lock", "rlock", "lock-table", "election")) {
+        for (List<Operation> lock : history.objects("read-write-lock", "lock", "rlock", "lock-table", "election")) {
             Select.neighbours(
                     Select.sorted(Select.ok(lock, "write"), write -> write.argument(0)),
                     (first, second) -> findings.require(

@@ -25,6 +25,11 @@ class RulesTest {
             event | event | 2-3 a set; 4-5 a clear | 1-7 b await=1 | 6-7 b await=1
             event | event | 2-3 a set | 1-7 b await=0 | 6-7 b await=0
             latch | latch | 1-2 a set(2)=1; 3-4 a count-down; 3-6 b await=1 | 5-6 a count-down | 7-8 a count-down
+            read-write-exclusion | read-write-lock | 1-2 a acquire(0); 5-5 a held note; 5-5 b held note | 3-4 b acquire(0) | 3-4 b acquire(1)
+            read-write-exclusion | read-write-lock | 1-2 a acquire(0) | 3-4 a unchanged=1 | 3-4 a unchanged=0
+            read-write-order | read-write-lock | 1-4 a acquire(0)=7,5 | 1-6 b acquire(1)=8,6 | 1-6 b acquire(1)=8,4
+            read-write-order | read-write-lock | 1-4 a acquire(1)=7,5 | 3-6 b acquire(0)=6,4 | 5-6 b acquire(0)=6,4
+            rate-limit | rate-limiter | 1-1 a acquire(3,1,3); 2-2 b acquire(1,1,3) | 2-3 a acquire(1,1,3) | 2-2 a acquire(1,1,3)
             exactly-once | counter | 1-4 a add=1 | 2-3 b add=2 | 2-3 b add=1
             exactly-once | counter | 3-4 b add=2 | 1-2 a add info | 1-2 a add fail
             exactly-once | counter | 1-2 a add info; 3-4 b add=2 | 5-6 b add=3 | 5-6 b add=1

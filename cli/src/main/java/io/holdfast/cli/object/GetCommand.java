@@ -65,7 +65,7 @@ public final class GetCommand extends ObjectSubcommand {
             case NAMESPACE -> client.namespace(name).asMap();
             case LIST -> client.list(name).copy();
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
-            case LOCK, RLOCK, LOCK_TABLE, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
+            case LOCK, RLOCK, READ_WRITE_LOCK, RATE_LIMITER, LOCK_TABLE, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
                 throw wrongKind(found, "shared data; use 'inspect'");
             default -> fields(found);
         };

@@ -8,6 +8,8 @@ import io.holdfast.client.errors.HoldfastException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.SharedMutex;
+import io.holdfast.client.lock.SharedReadWriteLock;
+import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,12 @@ public final class LockCommand extends ProgramSubcommand {
             paramLabel = "DURATION",
             description = "Stops the command and frees the lock this long after the grant. Default: no limit.")
     private @Nullable Duration lease;
+
+    @Option(names = "--read", description = "Holds the read lock of the read/write lock NAME, beside other readers.")
+    private boolean read;
+
+    @Option(names = "--write", description = "Holds the write lock of the read/write lock NAME.")
+    private boolean write;
 
     @Option(
             names = "--timeout",
@@ -80,6 +88,14 @@ public final class LockCommand extends ProgramSubcommand {
     }
 
     private SharedMutex open(HoldfastClient client) {
+        if (read || write) {
+            if (key != null || (read && write)) {
+                throw new CommandFailedException("use only one of --read, --write and --key");
+            }
+            SharedReadWriteLock both =
+                    find(client).map(found -> readWriteLock(client, found)).orElseGet(() -> client.readWriteLock(name));
+            return read ? both.readLock() : both.writeLock();
+        }
         String part = key;
         return part == null
                 ? find(client).map(found -> mutex(client, found)).orElseGet(() -> client.lock(name))
@@ -114,7 +130,9 @@ public final class LockCommand extends ProgramSubcommand {
     private void check(LockHandle held, CompletableFuture<String> lost) {
         try {
             LockInfo now = held.lock().inspect();
-            if (now.held() && now.token() == held.token()) {
+            // A read lock reports its oldest reader. A forced release ends all readers, and later ones have greater
+            // tokens.
+            if (now.held() && now.token() <= held.token()) {
                 checkLater(held, lost);
             } else {
                 lost.complete("another client has released it");

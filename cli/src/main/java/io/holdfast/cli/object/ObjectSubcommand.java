@@ -18,7 +18,9 @@ import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.LockTableInfo;
 import io.holdfast.client.lock.RLockOptions;
+import io.holdfast.client.lock.ReadWriteLockInfo;
 import io.holdfast.client.lock.SharedMutex;
+import io.holdfast.client.lock.SharedReadWriteLock;
 import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -67,6 +69,9 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
 
     /** Opens an existing Lock or RLock with its own options. */
     final SharedMutex mutex(HoldfastClient client, ObjectInfo found) {
+        if (found instanceof ReadWriteLockInfo) {
+            return readWriteLock(client, found).writeLock();
+        }
         if (!(found instanceof LockInfo lock)) {
             throw wrongKind(found, found instanceof LockTableInfo ? "--lock-key for it" : "a lock");
         }
@@ -103,6 +108,14 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
             throw wrongKind(found, "an election");
         }
         return client.election(name, client.codec(Object.class), new ElectionOptions(election.lockDelay()));
+    }
+
+    /** Opens an existing read/write lock with its own options. */
+    final SharedReadWriteLock readWriteLock(HoldfastClient client, ObjectInfo found) {
+        if (!(found instanceof ReadWriteLockInfo lock)) {
+            throw wrongKind(found, "a read/write lock for --read and --write");
+        }
+        return client.readWriteLock(name, lock.options());
     }
 
     final CommandFailedException wrongKind(ObjectInfo found, String needed) {

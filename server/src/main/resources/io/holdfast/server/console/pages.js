@@ -73,6 +73,7 @@ const SUMMARIES = {
   rlock: state => state.held ? `held ${state.hold_count} times` : 'free',
   lock_table: state => `${count(state.keys_total)} keys in use`,
   election: state => state.held ? 'has a leader' : state.closed_nanos > 0 ? 'closed (lock delay)' : 'no leader',
+  read_write_lock: state => state.writer.held ? 'held by a writer' : state.readers_total > 0 ? `${count(state.readers_total)} readers` : SUMMARIES.lock(state.writer),
   semaphore: state => `${count(state.available)} permits available`,
   queue: state => `${count(state.size)} items, ${count(state.delivered)} delivered`,
   barrier: state => state.broken ? 'broken' : `round ${state.round}`,
@@ -99,6 +100,8 @@ const leaseOf = state => state.lease_nanos ? `, lease ends in ${duration(state.l
 const holdersOf = state => [
   ...state?.holder ? [[state.holder, `for ${duration(state.held_nanos)}${leaseOf(state)}`]] : [],
   ...(state?.keys ?? []).filter(each => each.state.held).map(each => [each.state.holder, `the key ${each.key}`]),
+  ...state?.writer?.held ? [[state.writer.holder, `the write lock for ${duration(state.writer.held_nanos)}`]] : [],
+  ...(state?.readers ?? []).map(each => [each.holder, `the read lock for ${duration(each.held_nanos)}`]),
   ...(state?.holders ?? []).map(each => [each.owner, `${count(each.permits)} permits`]),
   ...(state?.consumers ?? []).map(each => [each.owner, `${count(each.deliveries)} deliveries`]),
 ];
@@ -141,13 +144,14 @@ async function objectPage({api, cluster, parameters}) {
   const object = await api(`object?${parameters}`);
   const state = stateOf(object);
   const name = object.name || `object ${object.object}`;
-  const release = () => onLeader(cluster, action('Force release', 'force-release', {id: object.object, 'fencing-token': state.token},
+  const grant = state.writer?.held ? state.writer : state.readers?.[0] ?? state;
+  const release = () => onLeader(cluster, action('Force release', 'force-release', {id: object.object, 'fencing-token': grant.token},
     `Release ${name} by force? Its holder may continue to work. Only fencing tokens protect against that.`));
   return [
     title(name),
     facts([['Kind', kindOf(object)], ['Id', object.object], ['State', summaryOf(object)],
       ...object.ttl_nanos ? [['Time to live', duration(object.ttl_nanos)]] : [],
-      ...state.held ? [['Fencing token', [`${state.token} `, release()]]] : []]),
+      ...grant.held ? [['Fencing token', [`${grant.token} `, release()]]] : []]),
     ...object.lock_table ? keysOf(state, cluster) : [],
     heading('Holders'),
     table(['Session', 'Host', 'Holds'],

@@ -127,7 +127,7 @@ final class EventMirror {
         return switch (kind) {
             case KIND_DICT, KIND_NAMESPACE -> Map.of();
             case KIND_EVENT -> false;
-            case KIND_LOCK, KIND_RLOCK, KIND_ELECTION -> List.of();
+            case KIND_LOCK, KIND_RLOCK, KIND_READ_WRITE_LOCK, KIND_ELECTION -> List.of();
             case KIND_VALUE, KIND_LATCH -> "reported by the next event";
             default -> null;
         };

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.ObjectFactory;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.ratelimiter.SharedRateLimiter;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -49,8 +50,10 @@ public record KindSample<T extends SharedObject>(
             Field field = Class.forName(test).getDeclaredField("SAMPLE");
             field.setAccessible(true);
             KindSample<?> sample = (KindSample<?>) field.get(null);
-            boolean waits = Stream.of(kind.getMethods())
-                    .anyMatch(method -> List.of(method.getExceptionTypes()).contains(InterruptedException.class));
+            boolean waits = kind != SharedRateLimiter.class // it waits in the client
+                    && Stream.of(kind.getMethods())
+                            .anyMatch(method ->
+                                    List.of(method.getExceptionTypes()).contains(InterruptedException.class));
             assertThat(!sample.waits.isEmpty())
                     .as("%s.SAMPLE has a WaitKind", test)
                     .isEqualTo(waits);

@@ -3,6 +3,7 @@ package io.holdfast.chaos.heap.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.ratelimiter.SharedRateLimiter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -44,8 +45,9 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource(FACADES)
     void facadeThatWaits_hasAWaitKind(Class<?> facade) {
-        boolean waits = Arrays.stream(facade.getMethods())
-                .anyMatch(method -> List.of(method.getExceptionTypes()).contains(InterruptedException.class));
+        boolean waits = facade != SharedRateLimiter.class // it waits in the client
+                && Arrays.stream(facade.getMethods())
+                        .anyMatch(method -> List.of(method.getExceptionTypes()).contains(InterruptedException.class));
 
         assertThat(!Catalogue.operationsOf(facade).waits().isEmpty())
                 .as("the operations of %s have a WaitKind", facade.getSimpleName())
