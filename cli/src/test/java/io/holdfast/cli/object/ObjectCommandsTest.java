@@ -195,6 +195,18 @@ class ObjectCommandsTest {
     }
 
     @Test
+    void lock_holdsEitherModeOfAReadWriteLock_whichAnOperatorCanRelease() throws Exception {
+        assertThat(run("lock pages --read", "--", "sh", "-c", "exit 9")).isEqualTo("9");
+        client.readWriteLock("pages").readLock().lock();
+        assertThat(run("lock pages --read --timeout 0s", "--", "sh", "-c", "exit 9"))
+                .isEqualTo("9");
+        assertThat(run("lock pages --write --timeout 0s", "--", "true")).startsWith("75 ");
+        assertThat(run("lock pages --read --write", "--", "true")).contains("only one of");
+        assertThat(run("release pages --force")).contains("was released");
+        assertThat(run("lock pages --timeout 0s", "--", "sh", "-c", "exit 9")).isEqualTo("9");
+    }
+
+    @Test
     void elect_runsTheCommandUntilItIsDeposed_andTheLeaderIsShown() throws Exception {
         assertThat(run("elect chair", "--", "sh", "-c", "test $HOLDFAST_LOCK_TOKEN -gt 0 && exit 9"))
                 .isEqualTo("9");
