@@ -109,7 +109,7 @@ class SharedReadWriteLockTest extends ReadWriteContract {
     @Test
     void example_runs() throws Exception {
         HoldfastClient client = shared.client();
-        // example: read-write-lock
+        // example: read_write_lock
         SharedReadWriteLock catalog = client.readWriteLock("example/catalog");
         SharedDict<String, Long> prices = client.dict("example/prices", String.class, Long.class);
 

@@ -84,7 +84,7 @@ class SharedRateLimiterTest {
     @Test
     void example_runs() throws Exception {
         HoldfastClient client = shared.client();
-        // example: rate-limiter
+        // example: rate_limiter
         SharedRateLimiter api = client.rateLimiter("example/api", Rate.perSecond(100));
         api.acquire(); // waits for a permit
 
