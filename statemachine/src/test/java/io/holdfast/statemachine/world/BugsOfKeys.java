@@ -48,8 +48,8 @@ final class BugsOfKeys {
                         "a lease outlasts its release",
                         Set.of(Invariant.SEMANTICS, Invariant.TIMERS),
                         "lock/LockOwnership.java",
-                        "LockLeases.remove(context, object, lock)",
-                        "lock"),
+                        "LockLeases.remove(context, object, ended)",
+                        "ended"),
                 SeededBug.of(
                         "a cycle through a lease is refused as a deadlock",
                         Set.of(Invariant.DEADLOCKS),
