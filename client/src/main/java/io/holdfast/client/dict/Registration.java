@@ -23,9 +23,9 @@ public interface Registration extends AutoCloseable {
     boolean isRegistered();
 
     /**
-     * Stops writing the entry, and removes it unless another write has replaced it. Waits for the cluster, at most until
-     * the session is lost. It needs no right and ignores guards. Does nothing if the session is lost, the client is
-     * closed or the dict is deleted.
+     * Stops writing the entry, and removes it unless another write has replaced it. Waits for the cluster, at most
+     * until the session is lost. It needs no right and ignores guards. Does nothing if the session is lost, the client
+     * is closed or the dict is deleted.
      */
     @Override
     void close();

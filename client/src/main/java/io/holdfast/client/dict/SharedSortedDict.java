@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * List<Map.Entry<String, String>> newest = config.withPrefix("audit/").descending().page(10);
  * }</pre>
  *
- * <p>All methods of {@link SharedDict} work. Iterators, {@link #copy} and {@code toString} follow the order of the keys,
- * and {@link #popLast} removes the greatest key.
+ * <p>All methods of {@link SharedDict} work. Iterators, {@link #copy} and {@code toString} follow the order of the
+ * keys, and {@link #popLast} removes the greatest key.
  *
  * <p>Keys are ordered by their UTF-8 bytes, which is the order of their code points. {@link String#compareTo} differs
  * only where it compares a character above U+FFFF with one from U+E000 to U+FFFF.

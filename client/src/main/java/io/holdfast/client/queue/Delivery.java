@@ -79,8 +79,8 @@ public interface Delivery<E> extends AutoCloseable {
     }
 
     /**
-     * Rejects the item like {@link #nack()} if it was neither acknowledged nor rejected. Does nothing if the session was
-     * lost.
+     * Rejects the item like {@link #nack()} if it was neither acknowledged nor rejected. Does nothing if the session
+     * was lost.
      */
     @Override
     void close();

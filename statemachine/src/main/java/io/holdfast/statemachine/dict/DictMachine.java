@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rules of Dict: a map in insertion order. An entry has a row under its key, a row under its order that names the key,
- * and, if it expires, a row under its deadline that names the key too. {@link DictBindings} has the entries that end with a
- * session, and {@link SortedKeys} the order of a sorted dict.
+ * and, if it expires, a row under its deadline that names the key too. {@link DictBindings} has the entries that end
+ * with a session, and {@link SortedKeys} the order of a sorted dict.
  */
 public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     public DictMachine() {

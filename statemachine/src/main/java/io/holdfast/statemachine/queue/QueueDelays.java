@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Delayed items of one queue, while a command is applied. Their rows are ordered by deadline, and then by ticket. The
  * queue has one timer, which fires at the first deadline or earlier.
  *
- * <p>The ticket of a new item is an id that no item gets, so tickets do not repeat after a restore either. The item gets
- * its own id when it is due. The ticket of a returned item is its id, which it keeps.
+ * <p>The ticket of a new item is an id that no item gets, so tickets do not repeat after a restore either. The item
+ * gets its own id when it is due. The ticket of a returned item is its id, which it keeps.
  */
 final class QueueDelays {
     /** Deadlines of delayed items: {@code contents | ticket -> QueueTicketRow}. */
