@@ -140,7 +140,9 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
 
     // ---- objects with a name ------------------------------------------------------------------------
 
-    /** Opens a lock with default options. The name stays until it is deleted; for computed names, use {@link #locks}. */
+    /**
+     * Opens a lock with default options. The name stays until it is deleted; for computed names, use {@link #locks}.
+     */
     public SharedLock lock(String name) {
         return lock(name, LockOptions.DEFAULT);
     }

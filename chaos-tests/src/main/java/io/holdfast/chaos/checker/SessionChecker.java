@@ -63,6 +63,7 @@ final class SessionChecker implements Checker {
                 grants.put(call.worker(), call);
             } else if (grant != null
                     && !call.is("late-write")
+                    && !grant.workload().equals("leased-lock") // its grants end with their own leases
                     && (call.detail().contains("LeaseLostException")
                             || call.detail().contains("StaleTokenException"))) {
                 Operation last = lastCalls.getOrDefault(grant.session(), grant);

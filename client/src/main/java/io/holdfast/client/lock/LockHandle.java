@@ -42,10 +42,10 @@ public interface LockHandle extends AutoCloseable {
      *
      * <p>The result is true if the handle was not released, its session is {@link
      * io.holdfast.client.ConnectionState#CONNECTED} and its owner does not wait for a condition. If the hold
-     * has a {@linkplain SharedMutex#withLease lease}, the result is false before the cluster ends that lease. The result
-     * false does not prove that the lock is lost: while the client is suspended, it cannot know. The result true does
-     * not prove that the lock is held: an operator may have called {@link SharedMutex#forceRelease}, and any client may
-     * release a lock without an owner. Code that depends on the lock guards its commands ({@link
+     * has a {@linkplain SharedMutex#withLease lease}, the result is false before the cluster ends that lease. The
+     * result false does not prove that the lock is lost: while the client is suspended, it cannot know. The result true
+     * does not prove that the lock is held: an operator may have called {@link SharedMutex#forceRelease}, and any
+     * client may release a lock without an owner. Code that depends on the lock guards its commands ({@link
      * Guardable#guardedBy(LockHandle)}).
      */
     boolean isHeld();

@@ -5,8 +5,8 @@ import io.holdfast.client.object.Guard;
 import java.time.Duration;
 
 /**
- * The lock of one key of a {@link SharedLockTable}. It has the contract of a {@link SharedRLock}, but is no object of its
- * own:
+ * The lock of one key of a {@link SharedLockTable}. It has the contract of a {@link SharedRLock}, but is no object of
+ * its own:
  *
  * <ul>
  *   <li>{@link #id} and {@link #name} are those of the table. Two instances are equal if table and key are equal.

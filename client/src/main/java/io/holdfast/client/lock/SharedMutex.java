@@ -101,8 +101,8 @@ public interface SharedMutex extends Lock, SharedObject {
      * thread has acquired, if there is one. For a {@link SharedRLock}, it releases the newest hold of the owner.
      *
      * @throws IllegalMonitorStateException if the owner does not hold the lock; the message names the holder
-     * @throws io.holdfast.client.errors.LeaseLostException if the owner has lost the lock, because its session was lost,
-     *     its lease has ended or the release was forced
+     * @throws io.holdfast.client.errors.LeaseLostException if the owner has lost the lock, because its session was
+     *     lost, its lease has ended or the release was forced
      */
     @Override
     void unlock();
@@ -127,7 +127,8 @@ public interface SharedMutex extends Lock, SharedObject {
     }
 
     /**
-     * Changes the lease of the caller's grant like {@link LockHandle#extendLease}. This is for callers without a handle.
+     * Changes the lease of the caller's grant like {@link LockHandle#extendLease}. This is for callers without a
+     * handle.
      *
      * @throws IllegalMonitorStateException if this client has no record of such a grant
      */

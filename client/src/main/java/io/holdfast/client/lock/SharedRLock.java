@@ -52,8 +52,8 @@ public interface SharedRLock extends SharedMutex {
 
     /**
      * Returns whether the calling thread, or the owner of this view, holds the lock, as far as this client knows. Does
-     * not block. The result is false after the session was lost or a lease has ended, and true while the client is suspended. Code that
-     * depends on the lock guards its commands.
+     * not block. The result is false after the session was lost or a lease has ended, and true while the client is
+     * suspended. Code that depends on the lock guards its commands.
      */
     boolean isHeldByCurrentThread();
 

@@ -32,7 +32,9 @@ final class LockLeases {
         return unlimited.toBuilder().setLeaseUntil(until).build();
     }
 
-    /** Applies the lease of a further hold. The code that has the earlier holds relies on its time, so it never shrinks. */
+    /**
+     * Applies the lease of a further hold. The code that has the earlier holds relies on its time, so it never shrinks.
+     */
     static LockRow lengthen(ApplyContext context, ObjectId object, LockRow held, long nanos) {
         boolean isLonger = isLonger(context, held, nanos);
         return isLonger ? set(context, object, held, nanos) : held;

@@ -22,8 +22,8 @@ import java.util.List;
 /**
  * {@code open L lock [none] [refuse] [delay]}, {@code lock.acquire L [t1] [timeout]}, {@code lock.release L [t1]
  * [token]}, {@code lock.force L}; {@code t1} is who of the session acts. A second hold is {@code granted #1 x2}.
- * An acquire may have the word {@code lease=5s}, and {@code lock.extend L [t1] 5s [token]} changes the lease. Its grant is
- * {@code granted #1 for 5000ms after 0ms}.
+ * An acquire may have the word {@code lease=5s}, and {@code lock.extend L [t1] 5s [token]} changes the lease. Its grant
+ * is {@code granted #1 for 5000ms after 0ms}.
  */
 public final class LockDsl implements KindDsl {
     @Override

@@ -10,7 +10,9 @@ import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.List;
 
-/** {@code open T lock_table [wait] [delay]}, and the verbs of a Lock with a key: {@code lock_table.acquire T k t1 5s}. */
+/**
+ * {@code open T lock_table [wait] [delay]}, and the verbs of a Lock with a key: {@code lock_table.acquire T k t1 5s}.
+ */
 public final class LockTableDsl implements KindDsl {
     private final RLockDsl keys = new RLockDsl();
 

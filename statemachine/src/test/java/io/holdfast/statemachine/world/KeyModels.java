@@ -58,7 +58,9 @@ public final class KeyModels {
         return locks.values();
     }
 
-    /** Returns whether the lock is that of a key whose waiters are not refused now, even by an entry with work for all. */
+    /**
+     * Returns whether the lock is that of a key whose waiters are not refused now, even by an entry with work for all.
+     */
     boolean isRefusedLater(long id) {
         return locks.containsKey(id) && !served.contains(id);
     }

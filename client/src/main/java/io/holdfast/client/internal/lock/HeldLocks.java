@@ -32,9 +32,9 @@ public final class HeldLocks {
     private final boolean areShared;
 
     /**
-     * Key of a lock and an owner; {@code part} is the key within a lock table, or empty. It overrides {@code equals} and {@code hashCode}, because the JDK's implementation
-     * for records keeps a reference to the class that was compared last. This would keep the class loader of an
-     * application that was stopped.
+     * Key of a lock and an owner; {@code part} is the key within a lock table, or empty. It overrides {@code equals}
+     * and {@code hashCode}, because the JDK's implementation for records keeps a reference to the class that was
+     * compared last. This would keep the class loader of an application that was stopped.
      */
     record Key(long lock, String part, long owner) {
         @Override

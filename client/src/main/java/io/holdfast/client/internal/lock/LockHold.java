@@ -108,8 +108,8 @@ final class LockHold {
     }
 
     /**
-     * Returns whether the hold has ended without a release, and the client may forget it. An {@code unlock} of a lock that
-     * is not reentrant needs its hold: without it, the call would release the grant of another thread.
+     * Returns whether the hold has ended without a release, and the client may forget it. An {@code unlock} of a lock
+     * that is not reentrant needs its hold: without it, the call would release the grant of another thread.
      */
     boolean isForgettable(long now) {
         return (reentrant && lease.isAbandoned(now)) || (!key.part().isEmpty() && isLost());

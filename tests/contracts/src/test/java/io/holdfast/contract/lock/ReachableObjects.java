@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Counts the objects that an object keeps, through Holdfast's classes, collections and arrays. The size of the heap would
- * not do, because the nodes of a test cluster share it.
+ * Counts the objects that an object keeps, through Holdfast's classes, collections and arrays. The size of the heap
+ * would not do, because the nodes of a test cluster share it.
  */
 final class ReachableObjects {
     private ReachableObjects() {}
