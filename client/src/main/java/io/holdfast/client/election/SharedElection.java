@@ -62,9 +62,9 @@ public interface SharedElection<V> extends SharedObject {
     CompletableFuture<@Nullable Leader<V>> leaderAsync();
 
     /**
-     * Reports the current leader in the calling thread, and then each change of the leader or of its value, in order and
-     * once, on a thread of the client. It is a watch: it continues across failovers and sessions until it is closed.
-     * Only {@link Leadership#isLeader} tells a candidate whether it leads. The election must have a name.
+     * Reports the current leader in the calling thread, and then each change of the leader or of its value, in order
+     * and once, on a thread of the client. It is a watch: it continues across failovers and sessions until it is
+     * closed. Only {@link Leadership#isLeader} tells a candidate whether it leads. The election must have a name.
      */
     WatchHandle observe(LeaderObserver<V> observer);
 
