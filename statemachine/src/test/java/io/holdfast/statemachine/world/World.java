@@ -6,6 +6,7 @@ import static io.holdfast.statemachine.world.Violation.unless;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.RefusalCode;
@@ -52,6 +53,7 @@ public final class World {
     private static final int STEP_ROWS = 90;
 
     private static final int STEP_BYTES = 40_000;
+    private static final int FEW_CANDIDATES = 6;
 
     /** Tables that have rows while work is left for later entries. */
     private static final List<Table<?>> UNFINISHED =
@@ -154,7 +156,8 @@ public final class World {
         asked.clear();
         revisions.clear();
         places = new EntryProgress(
-                entry.getWork() == 0 && areListsShort(entry) && beginsWithTheFirstTasks(), this::checkAsked);
+                entry.getWork() == 0 && areListsShort(entry) && areCandidatesFew(entry) && beginsWithTheFirstTasks(),
+                this::checkAsked);
         try {
             applied = kernel.apply(index, world.term, entry, listener());
         } catch (Violation violation) {
@@ -206,6 +209,19 @@ public final class World {
                 .count();
         return world.objects().stream()
                 .noneMatch(object -> object.elements() << Math.min(2 * repeats, 40) > Limits.LIST_PIECE);
+    }
+
+    /** Returns whether an item has work to end all campaigns. Their values make the rows of waiters large. */
+    private boolean areCandidatesFew(LogEntry entry) {
+        long added = entry.getItemsList().stream()
+                .filter(item -> item.getCommand().getCommand().getElection().hasCampaign())
+                .count();
+        return added
+                        + world.objects().stream()
+                                .filter(object -> object.kind == Kind.KIND_ELECTION)
+                                .mapToLong(object -> object.queue.size())
+                                .sum()
+                <= FEW_CANDIDATES;
     }
 
     /** Reads rows between entries, as the gateway of the leader does. The followers do not. */
