@@ -322,14 +322,17 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
     // ---- watches ------------------------------------------------------------------------------------
 
     /**
-     * Returns the changes of the object with this name, of any kind, for a watch. The name need not exist, and the watch continues when it is deleted and opened again. Keys and values have the types of the standard codec. Does not block.
+     * Returns the changes of the object with this name, of any kind, for a watch. The name need not exist, and the
+     * watch continues when it is deleted and opened again. Keys and values have the types of the standard codec. Does
+     * not block.
      */
     public Changes<Object, Object> changes(String name) {
         return changes(WatchSpec.ofName(name));
     }
 
     /**
-     * Returns the changes of all names that begin with a prefix, like {@link #changes(String)}. A watch needs one grant that covers the whole prefix.
+     * Returns the changes of all names that begin with a prefix, like {@link #changes(String)}. A watch needs one grant
+     * that covers the whole prefix.
      *
      * @param prefix the prefix; empty for all names
      */
@@ -344,7 +347,8 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
     }
 
     /**
-     * Returns the state of an object like {@link #inspect}, with the revision after which its {@link #changes(String)} continue.
+     * Returns the state of an object like {@link #inspect}, with the revision after which its {@link #changes(String)}
+     * continue.
      *
      * @throws io.holdfast.client.errors.NoSuchObjectException if the name does not exist
      */
@@ -357,7 +361,10 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         return new Baseline<>(kindOf(inspection).info(Inspections.identity(inspection), inspection), read.revision());
     }
 
-    /** Returns the names that begin with a prefix at one point in time, with the revision after which {@link #changesUnder} continues. */
+    /**
+     * Returns the names that begin with a prefix at one point in time, with the revision after which {@link
+     * #changesUnder} continues.
+     */
     public Baseline<List<ObjectEntry>> baselineUnder(String prefix) {
         return watches.subscriptions()
                 .baseline(

@@ -47,7 +47,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -62,6 +64,9 @@ import org.jspecify.annotations.Nullable;
 public final class FakeCluster implements AutoCloseable {
     final List<String> violations = new CopyOnWriteArrayList<>();
     public final List<Command> received = Collections.synchronizedList(new ArrayList<>());
+    /** Calls of watches that have started, at any node. */
+    final BlockingQueue<FakeWatches.Call> watchCalls = new LinkedBlockingQueue<>();
+
     public volatile long ttlMillis = 10_000;
     public volatile long graceMillis = 2_000;
     public volatile int maxInFlight = 1_000;
@@ -627,6 +632,7 @@ public final class FakeCluster implements AutoCloseable {
                         .directExecutor()
                         .addService(new Sessions())
                         .addService(new Reads())
+                        .addService(new FakeWatches(index, watchCalls))
                         .permitKeepAliveTime(1, TimeUnit.SECONDS)
                         .permitKeepAliveWithoutCalls(true)
                         .build()

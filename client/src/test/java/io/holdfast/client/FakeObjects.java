@@ -33,6 +33,7 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.Subscribed;
 import io.holdfast.protocol.v1.TimedOut;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.ValueAnswer;
@@ -150,6 +151,11 @@ final class FakeObjects implements AutoCloseable {
             case ELECTION -> election(session, command);
             case EVENT -> event(session, command);
             case VALUE -> value(session, command, command.getValue());
+            case SUBSCRIBE ->
+                done(
+                        session,
+                        command,
+                        reply().setSubscribed(Subscribed.newBuilder().setTtlNanos(1_000_000_000)));
             case DICT -> dict(session, command, command.getDict());
             case CONDITION -> waits.condition(session, command);
             case BARRIER -> waits.barrier(session, command);

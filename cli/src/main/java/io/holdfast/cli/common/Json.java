@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads arguments and writes results as JSON. */
@@ -25,6 +27,9 @@ public final class Json {
             .preservingProtoFieldNames()
             .alwaysPrintFieldsWithNoPresence()
             .omittingInsignificantWhitespace();
+
+    /** Characters that JSON allows in a text, but that end a line, control a terminal, or reverse the text. */
+    private static final Pattern INVISIBLE = Pattern.compile("[\\x{7F}-\\x{9F}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
 
     private Json() {}
 
@@ -47,7 +52,10 @@ public final class Json {
      */
     public static String write(@Nullable Object data) {
         try {
-            return MAPPER.writeValueAsString(plain(data));
+            return INVISIBLE
+                    .matcher(MAPPER.writeValueAsString(plain(data)))
+                    .replaceAll(found -> String.format(
+                            Locale.ROOT, "\\\\u%04X", (int) found.group().charAt(0)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,28 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import io.holdfast.cli.common.ExitCode;
 import io.holdfast.client.Codecs;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.queue.QueueInfo;
+import io.holdfast.client.watch.Change;
+import io.holdfast.client.watch.ChangeBatch;
+import io.holdfast.client.watch.Changes;
+import io.holdfast.client.watch.Watch;
 import io.holdfast.protocol.v1.Reference;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.server.remote.CommandFailedException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Waits for an object that notifies its waiters. */
+/** Waits for an object that notifies its waiters, or prints changes. */
 @Command(
         name = "watch",
         description = {
             "Waits until an event is set, a latch opens, or all items of a queue are finished.",
-            "A new name becomes an event. The cluster sends no notifications for changes of shared data."
+            "A new name becomes an event.",
+            "With --changes, --prefix, --names, --after or --count, prints each change of any object as a line."
         })
 public final class WatchCommand extends ObjectSubcommand {
-    private static final String NEEDED = "an event, a latch or a queue";
+    private static final String NEEDED = "an event, a latch or a queue; --changes prints the changes of any object";
 
     @Option(
             names = "--timeout",
@@ -30,8 +40,51 @@ public final class WatchCommand extends ObjectSubcommand {
             description = "Ends with 75 after this time, for example 30s. Default: no limit.")
     private Duration timeout = FOREVER;
 
+    @Option(names = "--changes", description = "Prints the changes of NAME until the command is stopped.")
+    private boolean printsChanges;
+
+    @Option(names = "--names", description = "Prints the changes of all names that begin with NAME.")
+    private boolean isNamePrefix;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Prints the changes of the keys of a dict that begin with this text.")
+    private @Nullable String keyPrefix;
+
+    @Option(
+            names = "--after",
+            paramLabel = "REVISION",
+            description = "Prints the changes after this revision. Default: from now on.")
+    private @Nullable Long after;
+
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "Ends after the batch that has the N-th change. Default: no limit.")
+    private @Nullable Long count;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (isNamePrefix && keyPrefix != null) {
+            throw usage("--prefix selects keys of one dict, and --names selects objects; use one of them");
+        }
+        if ((count != null && count < 1) || (after != null && after < 0)) {
+            throw usage("--count must be positive, and --after must not be negative");
+        }
+        return super.call();
+    }
+
     @Override
     int run(HoldfastClient client) throws InterruptedException {
+        if (printsChanges || isNamePrefix || keyPrefix != null || after != null || count != null) {
+            Changes<?, ?> changes = changes(client);
+            try (Watch<?, ?> watch = (after == null ? changes : changes.after(after)).watch()) {
+                return printChanges(watch);
+            } catch (UnsupportedOperationException e) {
+                throw new CommandFailedException(String.valueOf(e.getMessage()), e);
+            }
+        }
         ObjectInfo found = find(client).orElseGet(() -> client.event(name).inspect());
         boolean happened = switch (found.object().kind()) {
             case QUEUE ->
@@ -40,6 +93,34 @@ public final class WatchCommand extends ObjectSubcommand {
             default -> await(client, found);
         };
         return happened ? print("", Map.of("name", name)) : timedOut("the wait for '" + name + "' has timed out");
+    }
+
+    private Changes<?, ?> changes(HoldfastClient client) {
+        if (keyPrefix == null) {
+            return isNamePrefix ? client.changesUnder(name) : client.changes(name);
+        }
+        ObjectInfo found = client.inspect(name);
+        if (found.object().kind() != ObjectKind.DICT) {
+            throw wrongKind(found, "a dict for --prefix");
+        }
+        return dict(client).changes(keyPrefix);
+    }
+
+    private int printChanges(Watch<?, ?> watch) throws InterruptedException {
+        warn("watching after revision " + watch.revision());
+        long begun = System.nanoTime();
+        for (long printed = 0; count == null || printed < count; ) {
+            Duration left = timeout.minusNanos(System.nanoTime() - begun);
+            ChangeBatch<?, ?> batch = left.isNegative() ? null : watch.poll(left);
+            if (batch == null) {
+                return timedOut("the watch of '" + name + "' has timed out at revision " + watch.revision());
+            }
+            for (Iterator<? extends Change<?, ?>> changes = batch.iterator(); changes.hasNext(); printed++) {
+                ChangeLine line = new ChangeLine(changes.next(), changes.hasNext());
+                print(line, line.data());
+            }
+        }
+        return ExitCode.OK;
     }
 
     /** Waits for an object of any kind that has the method {@code boolean await(Duration)}. */

@@ -78,6 +78,29 @@ class ObjectCommandsTest {
     }
 
     @Test
+    void watch_printsOneLineForEachChange_whateverItsText() {
+        Map<String, Object> dict = client.dict("w/map");
+        long name = client.baseline("w/map").revision();
+        long names = client.baselineUnder("w/").revision();
+        dict.put("a\n1 put", "x\u2028\u001b");
+        dict.put("b", 2L);
+
+        assertThat(run("watch w/map --count 2 --after " + name).lines().skip(1))
+                .map(line -> line.replaceFirst("^\\d+ ", ""))
+                .containsExactly(
+                        "put \"w/map\" key=\"a\\n1 put\" value=\"x\\u2028\\u001B\"", "put \"w/map\" key=\"b\" value=2");
+        assertThat(run("watch w/map --prefix b --count 1 -o json --after " + name))
+                .contains("\"more\":false,\"type\":\"put\"", "\"key\":\"b\",\"value\":2}")
+                .doesNotContain("1 put");
+        assertThat(run("watch w/ --names --count 1 --after " + names)).contains("put \"w/map\"");
+        play("""
+                watch w/map --changes --timeout 0s | 75
+                watch w/map --after 0              | 1 holdfast: The cluster has the changes
+                watch w/map --names --prefix a     | 2
+                """);
+    }
+
+    @Test
     void sharedData_isWrittenReadAndDeleted() {
         play("""
                 set d/count -7            | 0

@@ -89,7 +89,8 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
     // ---- watches ----------------------------------------------------------------------------------
 
     /**
-     * Returns the changes of this dict, for a watch. The watch ends when the name of the dict is deleted. Does not block.
+     * Returns the changes of this dict, for a watch. The watch ends when the name of the dict is deleted. Does not
+     * block.
      *
      * @throws IllegalStateException if the dict has no name
      */
@@ -98,7 +99,8 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
     }
 
     /**
-     * Returns the changes like {@link #changes()}, only of keys that are texts with a prefix. Changes without a key, such as {@code CLEARED}, are included.
+     * Returns the changes like {@link #changes()}, only of keys that are texts with a prefix. Changes without a key,
+     * such as {@code CLEARED}, are included.
      *
      * @param keyPrefix at most 512 bytes of UTF-8; empty for all keys
      */
@@ -136,7 +138,10 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
         return cachedAsync(CacheOptions.DEFAULT);
     }
 
-    /** Returns a new cache like {@link #cached(CacheOptions)}, on the client's callback executor. Cancelling the future closes the cache. */
+    /**
+     * Returns a new cache like {@link #cached(CacheOptions)}, on the client's callback executor. Cancelling the future
+     * closes the cache.
+     */
     default CompletableFuture<CachedDict<K, V>> cachedAsync(CacheOptions options) {
         throw new UnsupportedOperationException("cachedAsync");
     }

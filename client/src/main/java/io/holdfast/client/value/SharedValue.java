@@ -45,7 +45,8 @@ public interface SharedValue<T> extends SharedObject, Guardable<SharedValue<T>> 
     StaleAnswer<T> getStale();
 
     /**
-     * Returns the changes of this value, for a watch. Each write is a change of the type {@code SET}, without a key. The watch ends when the name is deleted. Does not block.
+     * Returns the changes of this value, for a watch. Each write is a change of the type {@code SET}, without a key.
+     * The watch ends when the name is deleted. Does not block.
      *
      * @throws IllegalStateException if the value has no name
      */

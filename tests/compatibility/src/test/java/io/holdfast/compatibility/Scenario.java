@@ -124,6 +124,7 @@ final class Scenario {
         commands.run("watch ready --timeout 0s", 75);
         commands.run("set ready true");
         commands.run("watch ready");
+        commands.run("watch ready --changes --timeout 0s", 75);
         commands.run("queue put jobs item");
         commands.run("queue size jobs");
         commands.run("queue peek jobs");

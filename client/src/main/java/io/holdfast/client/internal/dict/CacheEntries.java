@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a cache, and the rules by which events change them. Only {@link #byKey} may be read without a lock. */
+/**
+ * The entries of a cache, and the rules by which events change them. Only {@link #byKey} may be read without a lock.
+ */
 final class CacheEntries<K, V> {
     /** The entries whose keys can be decoded. */
     final ConcurrentHashMap<Object, CachedEntry<K, V>> byKey = new ConcurrentHashMap<>();

@@ -59,7 +59,10 @@ final class CacheNotifier<K, V> {
         bytes += weight(change);
     }
 
-    /** Returns the size of a change. The initial state does not count, so that a large cache causes no merging by itself. */
+    /**
+     * Returns the size of a change. The initial state does not count, so that a large cache causes no merging by
+     * itself.
+     */
     private static long weight(CachedChange<?, ?> change) {
         return change.cause() == EntryChange.Cause.INITIAL ? 0 : change.bytes();
     }

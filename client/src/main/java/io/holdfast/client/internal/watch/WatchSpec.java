@@ -58,9 +58,9 @@ public record WatchSpec(Feed feed, long object, String keyPrefix, OptionalLong a
      */
     public WatchSpec withKeyPrefix(String prefix) {
         int bytes = WireValues.wellFormed(prefix).getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > Limits.NAME_BYTES) {
+        if (bytes > Limits.KEY_PREFIX_BYTES) {
             throw new IllegalArgumentException(
-                    "This key prefix has " + bytes + " bytes. The limit is " + Limits.NAME_BYTES + " bytes.");
+                    "This key prefix has " + bytes + " bytes. The limit is " + Limits.KEY_PREFIX_BYTES + " bytes.");
         }
         return new WatchSpec(feed, object, prefix, after, reportsProgress);
     }
