@@ -23,13 +23,13 @@ import java.util.concurrent.locks.ReadWriteLock;
  * <p>Each reader has a fencing token of its own. A command that it guards takes effect only while that reader holds the
  * lock, so no other owner has held the write lock since.
  *
- * <p>In a container, each mode is stored as a reference to the whole lock. Instances are thread-safe. Memory consistency
- * effects: as {@link SharedLock}.
+ * <p>In a container, each mode is stored as a reference to the whole lock. Instances are thread-safe. Memory
+ * consistency effects: as {@link SharedLock}.
  */
 public interface SharedReadWriteLock extends ReadWriteLock, SharedObject {
     /**
-     * Returns the read lock, which at most 100,000 owners can hold. Does not block. It has no conditions, and its {@code
-     * inspect} describes the oldest reader.
+     * Returns the read lock, which at most 100,000 owners can hold. Does not block. It has no conditions, and its
+     * {@code inspect} describes the oldest reader.
      */
     @Override
     SharedRLock readLock();

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SharedRateLimiter extends SharedObject, Guardable<SharedRateLimiter> {
     /**
-     * Returns a view of this limiter that uses the bucket of a key. Does not block. The limiter that a client opens uses
-     * the empty key. All views are equal, and a reference to a view does not contain its key.
+     * Returns a view of this limiter that uses the bucket of a key. Does not block. The limiter that a client opens
+     * uses the empty key. All views are equal, and a reference to a view does not contain its key.
      *
      * @param key at most 512 bytes of UTF-8; with a longer one, calls throw {@link IllegalArgumentException}
      */

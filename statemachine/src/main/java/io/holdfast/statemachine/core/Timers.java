@@ -59,7 +59,8 @@ public final class Timers {
     /**
      * Arms a timer of the object.
      *
-     * @param ticket the ticket of the waiter that times out; 0 for the object's own timer ({@link KindMachine#onTimer});
+     * @param ticket the ticket of the waiter that times out; 0 for the object's own timer ({@link
+     *     KindMachine#onTimer});
      *     or a revision that identifies a part of the object
      */
     public void arm(long deadline, ObjectId object, long ticket) {

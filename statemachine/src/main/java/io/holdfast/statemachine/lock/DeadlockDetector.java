@@ -60,7 +60,9 @@ final class DeadlockDetector {
         return last == null ? null : refused(context, last, self, "");
     }
 
-    /** Returns why an owner may not wait for the write lock or for its condition: it holds the read lock. Null if not. */
+    /**
+     * Returns why an owner may not wait for the write lock or for its condition: it holds the read lock. Null if not.
+     */
     static @Nullable CommandOutcome readerRefusal(ApplyContext context, ObjectId object, LockRow lock, long tag) {
         Party self = new Party(context.session().value(), tag);
         return ReadGrants.find(context.rows(), lock, self.session(), tag) == null

@@ -42,7 +42,9 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
     static final Table<RateLimiterRow> RATE_LIMITERS =
             new Table<>(95, "RATE_LIMITERS", RateLimiterRow.parser(), ClusterVersions.RATE_LIMITERS);
 
-    /** Timers of buckets; the ticket is the revision that added the bucket: {@code object | ticket -> BucketTimerRow}. */
+    /**
+     * Timers of buckets; the ticket is the revision that added the bucket: {@code object | ticket -> BucketTimerRow}.
+     */
     static final Table<BucketTimerRow> BUCKET_TIMERS =
             new Table<>(97, "BUCKET_TIMERS", BucketTimerRow.parser(), ClusterVersions.RATE_LIMITERS);
 

@@ -73,7 +73,9 @@ class LockModel extends ObjectModel {
         this(id, parameters.hasRlock() ? Kind.KIND_RLOCK : Kind.KIND_LOCK, parameters, parameters);
     }
 
-    /** Creates an object with its own parameters that follows the rules of a Lock or an RLock with {@code parameters}. */
+    /**
+     * Creates an object with its own parameters that follows the rules of a Lock or an RLock with {@code parameters}.
+     */
     LockModel(long id, Kind kind, Parameters own, Parameters parameters) {
         super(id, kind, own);
         LockParameters lock = parameters.getLock();
