@@ -8,7 +8,6 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.RLockOptions;
 import io.holdfast.client.lock.SharedRLock;
 import io.holdfast.client.lock.SharedReadWriteLock;
-import java.util.List;
 
 /** Downgrades a read/write lock, tries an upgrade, and forces a release, with each policy for deadlocks. */
 final class ReadWriteLockScript implements Script {
@@ -24,13 +23,8 @@ final class ReadWriteLockScript implements Script {
             LockHandle read = trial.get("acquire the read lock too", lock.readLock()::acquire);
             trial.expect("downgrade", write::release, true, other::tryLock);
             trial.refuses("upgrade", DeadlockException.class, lock.writeLock()::acquire);
-            trial.expect(
-                    "forceRelease",
-                    List.of(2L, true, 0L),
-                    () -> List.of(
-                            lock.inspect().readerCount(),
-                            lock.forceRelease(),
-                            lock.inspect().readerCount()));
+            trial.expect("count the readers", 2L, () -> lock.inspect().readerCount());
+            trial.expect("forceRelease", lock::forceRelease, false, other::isLocked);
             trial.refuses("release a lost read lock", LeaseLostException.class, read::release);
         }
     }
