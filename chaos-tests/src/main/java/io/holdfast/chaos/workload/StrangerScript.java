@@ -57,6 +57,8 @@ final class StrangerScript implements Script {
                 "open { name: '" + trial.newName() + "' parameters { event {} } }",
                 "create { parameters { event {} } }",
                 "delete { name: '" + trial.newName() + "' }",
+                "expire { name: '" + trial.newName() + "' }",
+                to("election", lock, "resign {}"),
                 to("drop", lock, ""),
                 "cancel { sequence: 1 }")) {
             trial.expect(
