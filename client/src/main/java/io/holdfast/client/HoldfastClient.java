@@ -19,6 +19,8 @@ import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.session.SessionStateNotifier;
+import io.holdfast.client.internal.transaction.OptimisticAttempt;
+import io.holdfast.client.internal.transaction.RemoteTransaction;
 import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.LocalHostName;
 import io.holdfast.client.internal.transport.NettyChannels;
@@ -27,6 +29,8 @@ import io.holdfast.client.internal.watch.Subscriptions;
 import io.holdfast.client.internal.watch.WatchSpec;
 import io.holdfast.client.internal.watch.Watches;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.transaction.Attempt;
+import io.holdfast.client.transaction.Transaction;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.Changes;
 import io.holdfast.protocol.v1.Command;
@@ -372,6 +376,36 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
                         () -> executor.reads()
                                 .inOneInstant(
                                         cursor -> new Baseline<>(objects(prefix, cursor::query), cursor.revision())));
+    }
+
+    // ---- transactions -------------------------------------------------------------------------------
+
+    /** Returns the builder of a new transaction. Does not block. */
+    public Transaction transaction() {
+        return new RemoteTransaction(executor);
+    }
+
+    /** Runs an optimistic transaction like {@link #transact(int, Function)}, with at most 100 attempts. */
+    public <T extends @Nullable Object> T transact(Function<? super Attempt, T> function) {
+        return transact(OptimisticAttempt.DEFAULT_ATTEMPTS, function);
+    }
+
+    /**
+     * Runs a function that reads and then changes several objects, as one transaction. If another call has changed what
+     * it has read, the function runs again, after a random delay of up to 50 ms. So it must have no other effects than
+     * its steps. An exception of the function ends the call without any effect. An interrupt does not end it.
+     *
+     * @return the result of the attempt that has taken effect
+     * @throws io.holdfast.client.errors.TransactionConflictException if each attempt has met a change
+     * @see Transaction#commit
+     */
+    public <T extends @Nullable Object> T transact(int attempts, Function<? super Attempt, T> function) {
+        return OptimisticAttempt.run(executor, attempts, function);
+    }
+
+    /** Runs {@link #transact(Function)} on the callback executor, where it occupies a thread until it returns. */
+    public <T extends @Nullable Object> CompletableFuture<T> transactAsync(Function<? super Attempt, T> function) {
+        return executor.callbacks().supplyAsync(() -> transact(function));
     }
 
     // ---- connection ---------------------------------------------------------------------------------

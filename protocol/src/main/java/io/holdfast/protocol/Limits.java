@@ -66,6 +66,15 @@ public final class Limits {
     /** Maximum number of items that one command takes from a queue, even if it requests more. */
     public static final int TAKEN_AT_ONCE = 4_000;
 
+    /** Maximum number of conditions of a transaction, and of steps in each of its branches. */
+    public static final int TRANSACTION_STEPS = 128;
+
+    /** Maximum size of the results of a transaction's steps, in bytes. */
+    public static final int TRANSACTION_RESULT_BYTES = 2 << 20;
+
+    /** Maximum work of a transaction, in the units of an entry's budget. */
+    public static final int TRANSACTION_WORK = 50_000;
+
     /** Maximum number of outcomes that one command acknowledges. */
     public static final int ACKNOWLEDGED_PER_COMMAND = 8_192;
     /** Outcomes of a lost session that a Hello reports. The Hello must fit into the data allowed before a login. */

@@ -143,6 +143,7 @@ public final class Kinds implements KindRegistry {
             case CANCEL ->
                 general(context -> context.waiters().cancel(command.getCancel().getSequence()))
                         .givingBackIf(true);
+            case TRANSACTION -> TransactionCalls.describe(this, command.getTransaction());
             case SUBSCRIBE ->
                 general(context ->
                         context.feeds().subscribe(command.getSubscribe().getFeed()));

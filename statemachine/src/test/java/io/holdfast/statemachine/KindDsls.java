@@ -21,6 +21,9 @@ final class KindDsls {
 
     /** Returns the command that the words of a line describe, without the name of the session. */
     static Command.Builder command(Script script, List<String> words) {
+        if (words.get(0).equals("tx")) {
+            return TransactionDsl.command(script, words.subList(1, words.size()));
+        }
         Command.Builder command = operation(script, until(until(words, "if"), "ack"));
         option(words, "if").forEach(guard -> command.addGuards(guard(script, guard)));
         option(words, "ack").forEach(sequence -> command.addAcknowledged(Long.parseLong(sequence)));
@@ -66,7 +69,7 @@ final class KindDsls {
         return at < 0 ? List.of() : List.of(words.get(at + 1).split(","));
     }
 
-    private static Guard guard(Script script, String text) {
+    static Guard guard(Script script, String text) {
         String[] parts = text.split("#", 2);
         return Guard.newBuilder()
                 .setLock(script.object(parts[0]).value())

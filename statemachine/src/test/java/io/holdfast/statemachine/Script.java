@@ -436,9 +436,10 @@ public final class Script {
                 .orElse(session.toString());
     }
 
-    private String tell(SessionId session, long sequence, Outcome outcome) {
+    String tell(SessionId session, long sequence, Outcome outcome) {
         if (outcome.hasRefused()) {
-            return outcome.getRefused().getCode().name();
+            int step = outcome.getRefused().getStep();
+            return outcome.getRefused().getCode().name() + (step == 0 ? "" : "@" + step);
         }
         Reply reply = outcome.getDone();
         return switch (reply.getReplyCase()) {
@@ -463,6 +464,7 @@ public final class Script {
             case LIST -> KindDsls.reply(this, "list", reply);
             case ARRAY -> KindDsls.reply(this, "array", reply);
             case RATE_LIMITER -> KindDsls.reply(this, "rate_limiter", reply);
+            case TRANSACTION -> TransactionDsl.reply(this, reply.getTransaction());
             case REPLY_NOT_SET -> throw new AssertionError("the reply has no content");
         };
     }

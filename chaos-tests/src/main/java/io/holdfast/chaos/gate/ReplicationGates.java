@@ -15,7 +15,7 @@ final class ReplicationGates implements Gates {
     private static final List<SourcePatch> LOCAL_READS = List.of(
             inServer(
                     "gateway/stream/RequestRouter.java",
-                    "batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share));",
+                    "batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share, isSlow));",
                     """
                     var state = io.holdfast.server.gateway.log.Leadership.state;
                     stream.add(query.getId(), state.answerStale(query, stream.identity.caller()).answer());

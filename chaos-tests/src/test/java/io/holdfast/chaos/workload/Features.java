@@ -21,8 +21,9 @@ import java.util.TreeSet;
  */
 final class Features {
 
-    /** Messages that are data, not options. */
-    private static final Set<Descriptor> DATA = Set.of(Value.getDescriptor(), MapEntry.getDescriptor());
+    /** Messages that are data, not options, and the commands and queries within a transaction. */
+    private static final Set<Descriptor> DATA =
+            Set.of(Value.getDescriptor(), MapEntry.getDescriptor(), Command.getDescriptor(), Query.getDescriptor());
 
     private static final FieldDescriptor GUARDS =
             Command.getDescriptor().findFieldByNumber(Command.GUARDS_FIELD_NUMBER);

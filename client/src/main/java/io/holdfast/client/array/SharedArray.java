@@ -198,4 +198,9 @@ public interface SharedArray<T> extends SharedObject, Guardable<SharedArray<T>>,
 
     @Override
     ArrayInfo inspect();
+
+    /** Returns the steps of transactions for this array. Does not block. */
+    default ArraySteps<T> step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

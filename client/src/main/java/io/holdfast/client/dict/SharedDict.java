@@ -353,4 +353,9 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
 
     @Override
     DictInfo inspect();
+
+    /** Returns the steps of transactions for this dict. Does not block. */
+    default DictSteps<K, V> step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

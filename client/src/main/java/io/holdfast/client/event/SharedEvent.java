@@ -81,4 +81,9 @@ public interface SharedEvent extends SharedObject, Guardable<SharedEvent> {
 
     @Override
     EventInfo inspect();
+
+    /** Returns the steps of transactions for this event. Does not block. */
+    default EventSteps step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

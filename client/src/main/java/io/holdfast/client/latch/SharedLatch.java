@@ -94,4 +94,9 @@ public interface SharedLatch extends SharedObject, Guardable<SharedLatch> {
 
     @Override
     LatchInfo inspect();
+
+    /** Returns the steps of transactions for this latch. Does not block. */
+    default LatchSteps step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

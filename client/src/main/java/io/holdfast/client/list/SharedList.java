@@ -306,4 +306,9 @@ public interface SharedList<E extends @Nullable Object> extends List<E>, SharedO
 
     @Override
     ListInfo inspect();
+
+    /** Returns the steps of transactions for this list. Does not block. */
+    default ListSteps<E> step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

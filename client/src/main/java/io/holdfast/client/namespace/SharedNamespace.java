@@ -127,4 +127,9 @@ public interface SharedNamespace extends SharedObject, Guardable<SharedNamespace
 
     @Override
     NamespaceInfo inspect();
+
+    /** Returns the steps of transactions for this namespace. Does not block. */
+    default NamespaceSteps step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.queue;
 
+import io.holdfast.client.step.Step;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -84,4 +85,17 @@ public interface Delivery<E> extends AutoCloseable {
      */
     @Override
     void close();
+
+    /**
+     * Returns {@link #ack} as a step of a transaction. Other steps of that transaction take effect exactly once for this
+     * item, however often it is delivered. Does not block.
+     */
+    default Step<@Nullable Void> ackStep() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
+
+    /** Returns {@link #nack()} as a step of a transaction. Does not block. */
+    default Step<@Nullable Void> nackStep() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -389,4 +389,9 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
 
     @Override
     QueueInfo inspect();
+
+    /** Returns the steps of transactions for this queue. Does not block. */
+    default QueueSteps<E> step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

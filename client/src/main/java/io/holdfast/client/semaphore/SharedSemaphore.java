@@ -187,4 +187,9 @@ public interface SharedSemaphore extends SharedObject, Guardable<SharedSemaphore
 
     @Override
     SemaphoreInfo inspect();
+
+    /** Returns the steps of transactions for this semaphore. Does not block. */
+    default SemaphoreSteps step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -111,4 +111,9 @@ public interface SharedValue<T> extends SharedObject, Guardable<SharedValue<T>> 
 
     @Override
     ValueInfo inspect();
+
+    /** Returns the steps of transactions for this value. Does not block. */
+    default ValueSteps<T> step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -31,6 +31,7 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,12 @@ public final class AccessControl {
         sharer = recordsBases() ? new CommandSharer(rights(from), command, container) : Sharer.UNCONDITIONAL;
         Refusal refusal = policy.isEnabled() ? new CommandCheck(rights(from)).refusal(command, call) : null;
         return refusal == null ? null : new CommandOutcome.Refused(refusal);
+    }
+
+    /** Begins a step of the current command in the same way. */
+    @Nullable
+    CommandOutcome beginStep(Command step, Call<?, ?> call) {
+        return begin(Objects.requireNonNull(caller), step, call);
     }
 
     void end() {

@@ -30,6 +30,7 @@ public final class ApplyContext extends EntryContext {
     private final WaiterQueues waiters = new WaiterQueues(this);
     private final AccessControl access = new AccessControl(this);
     private final DeferredWork deferred = new DeferredWork(this);
+    private final Transactions transactions = new Transactions(this);
 
     ApplyContext(Rows rows, KindRegistry kinds) {
         super(rows);
@@ -86,6 +87,11 @@ public final class ApplyContext extends EntryContext {
         return usage;
     }
 
+    /** Returns the runner of transactions. */
+    public Transactions transactions() {
+        return transactions;
+    }
+
     /** Returns the names and prefixes whose events are kept. */
     public Feeds feeds() {
         return feeds;
@@ -120,5 +126,14 @@ public final class ApplyContext extends EntryContext {
     /** Lets a later entry continue to serve the waiters of the object ({@link KindMachine#serveWaiters}). */
     public void serveLater(ObjectId object) {
         deferred.serveLater(object);
+    }
+
+    /**
+     * Returns whether the waiters of the object may be served now. During the steps of a transaction they may not,
+     * because a later step would see the commands of other sessions. {@link KindMachine#serveWaiters} then follows the
+     * last step. Each loop that a step can reach asks before it serves its first waiter.
+     */
+    public boolean mayServe(ObjectId object) {
+        return transactions.mayServe(object);
     }
 }

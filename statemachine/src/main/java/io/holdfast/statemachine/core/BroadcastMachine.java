@@ -35,6 +35,9 @@ public abstract class BroadcastMachine<R extends MessageLite, C> extends TypedMa
 
     /** Completes woken waiters within the budget of the entry, and returns the row with the remaining ones. */
     protected final R completeWoken(ApplyContext context, ObjectId object, R row) {
+        if (waiters(row).getLength() > 0 && !context.mayServe(object)) {
+            return row;
+        }
         WaitQueue rest = waiters(row);
         Waiter next = context.waiters().first(object, rest);
         while (next != null && isWoken(row, next)) {

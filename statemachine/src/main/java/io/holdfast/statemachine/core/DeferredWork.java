@@ -152,6 +152,15 @@ final class DeferredWork {
         }
     }
 
+    /** Serves the waiters of the object in this entry, as far as it has work left. */
+    void serveNow(ObjectId object) {
+        Key key = Tables.SERVED.key(object.value());
+        if (context.rows().get(Tables.SERVED, key) == null) {
+            context.rows().insertUnread(Tables.SERVED, key, ServedRow.getDefaultInstance());
+        }
+        serve(object);
+    }
+
     private void serve(ObjectId object) {
         Key key = Tables.SERVED.key(object.value());
         ServedRow row = context.rows().get(Tables.SERVED, key);
@@ -174,7 +183,7 @@ final class DeferredWork {
      * @param from the key to continue from; null for the first
      */
     void refuseWaiters(ObjectId object, @Nullable Key from) {
-        Key next = context.waiters().endDeleted(object, from);
+        Key next = context.mayServe(object) ? context.waiters().endDeleted(object, from) : null;
         if (next != null) {
             Key key = Tables.SERVED.key(object.value());
             served.add(key);

@@ -200,6 +200,10 @@ public abstract class EntryContext {
         return budget;
     }
 
+    long workLimit() {
+        return workLimit;
+    }
+
     /** Sets the total work of the entry at which {@link #mayContinue()} becomes false. */
     void limitWork(long units) {
         workLimit = units;

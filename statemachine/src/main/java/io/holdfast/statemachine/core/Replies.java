@@ -310,8 +310,9 @@ public final class Replies {
 
     static Outcome toMessage(CommandOutcome outcome, long revision) {
         if (outcome instanceof Done done) {
+            Reply.Builder reply = done.reply(); // that of a transaction has the revision of its last step
             return Outcome.newBuilder()
-                    .setDone(done.reply().setRevision(revision))
+                    .setDone(reply.hasTransaction() ? reply : reply.setRevision(revision))
                     .build();
         }
         return Outcome.newBuilder().setRefused(((Refused) outcome).refusal()).build();

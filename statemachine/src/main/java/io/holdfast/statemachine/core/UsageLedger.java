@@ -4,10 +4,12 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.ListCommand;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Transaction;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.SessionCommand;
@@ -91,10 +93,7 @@ public final class UsageLedger {
         CommandOutcome.Refused refusal = diskRefusal(item.getLowDisk(), changes);
         if (refusal == null) {
             Map<String, Usage> growth = book(changes, () -> creator(caller));
-            // Other commands to a queue only move items, and dead letters have their own check.
-            boolean onlyMoves = item.getCommand().hasQueue()
-                    && !item.getCommand().getQueue().hasPut();
-            refusal = onlyMoves ? null : quotas.refusalAfter(growth);
+            refusal = onlyMoves(item.getCommand(), outcome) ? null : quotas.refusalAfter(growth);
         }
         if (refusal != null) {
             context.rollback(before);
@@ -102,6 +101,18 @@ public final class UsageLedger {
         }
         context.rows().keep();
         return outcome;
+    }
+
+    /** Returns whether a command only moves items of queues. Dead letters have their own check. */
+    private static boolean onlyMoves(Command command, CommandOutcome outcome) {
+        if (command.hasTransaction() && outcome instanceof CommandOutcome.Done done) {
+            Transaction transaction = command.getTransaction();
+            return (done.reply().getTransaction().getSucceeded()
+                            ? transaction.getThenList()
+                            : transaction.getOtherwiseList())
+                    .stream().allMatch(step -> step.hasQuery() || onlyMoves(step.getCommand(), outcome));
+        }
+        return command.hasQueue() && !command.getQueue().hasPut();
     }
 
     /** Returns the changes that may affect the usage. The outcomes and waits of most commands do not. */

@@ -86,6 +86,7 @@ final class DictEditor {
         DictEntryRow entry = DictEntryRow.newBuilder()
                 .setOrder(previous == null ? dict.getLastOrder() + 1 : previous.getOrder())
                 .setValue(value)
+                .setRevision(context.version() >= ClusterVersions.TRANSACTIONS ? context.revision() : 0)
                 .setDeadline(ttl == 0 ? 0 : context.timers().deadlineIn(ttl))
                 .setKeyFingerprint(previous == null ? key.getFingerprint() : previous.getKeyFingerprint())
                 .setSession(binding == null ? 0 : context.session().value())

@@ -54,7 +54,7 @@ final class DictQueryHandler {
             return refusal;
         }
         DictEntryRow entry = find(view, dict, key);
-        DictFound.Builder found = DictFound.newBuilder();
+        DictFound.Builder found = DictFound.newBuilder().setRevision(entry == null ? 0 : entry.getRevision());
         return answer(DictAnswer.newBuilder().setFound(entry == null ? found : found.setValue(entry.getValue())));
     }
 

@@ -134,6 +134,9 @@ final class LockOwnership {
 
     /** Grants the lock to the first waiter whose session is not ending. Does nothing if the lock is held or closed. */
     static LockRow grantNext(ApplyContext context, ObjectId object, LockRow lock) {
+        if (lock.getWaiters().getLength() > 0 && !context.mayServe(object)) {
+            return lock;
+        }
         LockRow now = lock;
         while (isFree(now) && !isClosed(now)) {
             Waiter first = context.waiters().first(object, now.getWaiters());

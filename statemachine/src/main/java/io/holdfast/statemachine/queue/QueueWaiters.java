@@ -71,6 +71,9 @@ final class QueueWaiters {
      * for a putter, and a putter may bring an item for a getter.
      */
     void serve() {
+        if (hasWaiters() && !queue.context.mayServe(queue.object)) {
+            return;
+        }
         if (queue.row.getUnfinished() == 0 && queue.row.getJoiners().getLength() > 0) {
             queue.row.setJoinedTo(queue.context.revision());
         }
@@ -82,6 +85,12 @@ final class QueueWaiters {
             }
             begun = true;
         }
+    }
+
+    private boolean hasWaiters() {
+        return queue.row.getGetters().getLength() > 0
+                || queue.row.getPutters().getLength() > 0
+                || queue.row.getJoiners().getLength() > 0;
     }
 
     private boolean serveNext() {

@@ -149,6 +149,9 @@ public final class SemaphoreMachine extends TypedMachine<SemaphoreRow, Semaphore
 
     /** Grants the available permits to the waiters, in their order. */
     private static SemaphoreRow serve(ApplyContext context, ObjectId object, SemaphoreRow semaphore) {
+        if (semaphore.getWaiters().getLength() > 0 && !context.mayServe(object)) {
+            return semaphore;
+        }
         SemaphoreRow now = semaphore;
         Waiter first = context.waiters().first(object, now.getWaiters());
         while (first != null && first.row().getPermits() <= now.getAvailable()) {

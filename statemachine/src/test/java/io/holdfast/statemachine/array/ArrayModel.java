@@ -32,6 +32,7 @@ import io.holdfast.statemachine.value.CellModel;
 import io.holdfast.statemachine.world.CommonReplies;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.math.BigInteger;
@@ -298,5 +299,16 @@ final class ArrayModel extends ObjectModel {
             }
             case QUESTION_NOT_SET -> false;
         };
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        if (query.getArray().hasLength()) {
+            return Observation.of(cells.size());
+        }
+        long index = query.getArray().getGet().getIndex();
+        return index < -cells.size() || index >= cells.size()
+                ? Observation.refused(RefusalCode.OUT_OF_BOUNDS)
+                : Observation.of(cells.get(Math.floorMod(index, cells.size())));
     }
 }

@@ -33,6 +33,7 @@ import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.CommonReplies;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
@@ -61,6 +62,9 @@ final class DictModel extends ObjectModel {
     private @Nullable DictBinding binding;
 
     private long lastOrder;
+    /** Revisions of the last writes by the texts of the keys; 0 until the command has its reply. */
+    private final Map<String, Long> revisions = new TreeMap<>();
+
     private long contents;
 
     DictModel(long id, Parameters parameters) {
@@ -104,6 +108,7 @@ final class DictModel extends ObjectModel {
             case UPDATE -> update(world, operation.getUpdate());
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
         }
+        revisions.replaceAll((key, revision) -> revision == 0 ? world.lastRevision() : revision);
     }
 
     /** Returns a command that removes a bound entry if it belongs to its sender; null if no entry is bound. */
@@ -182,6 +187,7 @@ final class DictModel extends ObjectModel {
 
     private void write(WorldModel world, Value key, Value value, @Nullable Long ttl) {
         references(value).forEach(world::retain);
+        revisions.put(CanonicalText.text(key), 0L);
         MapEntry before = entries.get(CanonicalText.text(key));
         entries.put(
                 CanonicalText.text(key),
@@ -479,7 +485,9 @@ final class DictModel extends ObjectModel {
                         : entry == null
                                 ? answer.getDict().hasFound()
                                         && !answer.getDict().getFound().hasValue()
-                                : answer.getDict().getFound().getValue().equals(entry.getValue());
+                                : answer.getDict().getFound().getValue().equals(entry.getValue())
+                                        && answer.getDict().getFound().getRevision()
+                                                == revisions.get(CanonicalText.text(entry.getKey()));
             }
             case CONTAINS_KEY ->
                 CanonicalText.isBadKey(query.getContainsKey().getKey())
@@ -507,5 +515,29 @@ final class DictModel extends ObjectModel {
                         : answer.getRefused().getCode() == RefusalCode.OBJECT_MISMATCH;
             case QUESTION_NOT_SET -> false;
         };
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        DictQuery question = query.getDict();
+        Value asked = question.hasGet()
+                ? question.getGet().getKey()
+                : question.getContainsKey().getKey();
+        if (isSorted() && !question.hasSize() && !asked.hasText()) {
+            return Observation.refused(RefusalCode.WRONG_TYPE);
+        }
+        if (!question.hasGet()) {
+            return question.hasSize()
+                    ? Observation.of(entries.size())
+                    : Observation.of(entries.containsKey(
+                            CanonicalText.text(question.getContainsKey().getKey())));
+        }
+        String key = CanonicalText.text(question.getGet().getKey());
+        if (!entries.containsKey(key)) {
+            return Observation.of(null);
+        }
+        return ofRevision
+                ? Observation.of(revisions.get(key))
+                : Observation.of(entries.get(key).getValue());
     }
 }

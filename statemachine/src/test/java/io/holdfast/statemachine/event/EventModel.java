@@ -19,6 +19,7 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.BroadcastModel;
 import io.holdfast.statemachine.world.Invariant;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WaitQueueRows;
 import io.holdfast.statemachine.world.WorldModel;
@@ -97,5 +98,10 @@ final class EventModel extends BroadcastModel {
                 id,
                 answer,
                 right);
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        return Observation.of(set);
     }
 }

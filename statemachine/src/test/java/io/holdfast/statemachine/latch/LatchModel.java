@@ -18,6 +18,7 @@ import io.holdfast.statemachine.rows.LatchRow;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.BroadcastModel;
 import io.holdfast.statemachine.world.Invariant;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WaitQueueRows;
 import io.holdfast.statemachine.world.WorldModel;
@@ -105,5 +106,10 @@ final class LatchModel extends BroadcastModel {
                 ? answer.getInspection().getLatch().equals(right)
                 : answer.hasLatch() && answer.getLatch().getCount() == count;
         unless(isRight, Invariant.SEMANTICS, "latch %s is reported as %s, not %s", id, answer, right);
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        return Observation.of(count);
     }
 }

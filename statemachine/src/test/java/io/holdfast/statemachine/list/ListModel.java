@@ -29,6 +29,7 @@ import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ModelWait;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WaitQueueRows;
 import io.holdfast.statemachine.world.WorldModel;
@@ -473,5 +474,14 @@ final class ListModel extends ObjectModel {
                 .toList();
         return answer.getList().getElements().getElementsList().equals(expected)
                 && answer.getList().getElements().getTotal() == places.size();
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        if (query.getList().hasSize()) {
+            return Observation.of(ofRevision ? version : elements.all.size());
+        }
+        Integer place = elements.place(query.getList().getGet().getIndex());
+        return place == null ? Observation.refused(RefusalCode.OUT_OF_BOUNDS) : Observation.of(elements.all.get(place));
     }
 }

@@ -24,6 +24,7 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.Comparator;
@@ -232,5 +233,13 @@ final class NamespaceModel extends ObjectModel {
 
     private static NamespaceAttribute attribute(String name, Value value) {
         return NamespaceAttribute.newBuilder().setName(name).setValue(value).build();
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        NamespaceQuery question = query.getNamespace();
+        return question.hasGet()
+                ? Observation.of(attributes.get(question.getGet().getName()))
+                : Observation.of(attributes.containsKey(question.getContains().getName()));
     }
 }

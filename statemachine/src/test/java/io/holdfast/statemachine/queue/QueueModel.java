@@ -21,6 +21,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.CommonReplies;
 import io.holdfast.statemachine.world.Invariant;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.LinkedHashSet;
@@ -291,5 +292,10 @@ final class QueueModel extends QueueState {
                 id,
                 answer,
                 query);
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        return Observation.of(items.size());
     }
 }

@@ -286,6 +286,9 @@ abstract class QueueState extends ObjectModel {
     }
 
     private void serveAll(WorldModel world) {
+        if (!world.mayServe(this)) {
+            return;
+        }
         if (unfinished == 0) {
             waiting(QueueCommand.OperationCase.JOIN).forEach(joiner -> joined.add(joiner.order()));
         }

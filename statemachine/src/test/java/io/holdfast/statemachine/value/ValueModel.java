@@ -22,6 +22,7 @@ import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.CommonReplies;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.Observation;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import org.jspecify.annotations.Nullable;
@@ -118,5 +119,10 @@ final class ValueModel extends ObjectModel {
                 ? answer.getInspection().getValue().getValue()
                 : answer.getValue().getValue();
         unless(reported.equals(held), Invariant.SEMANTICS, "inspection of value %s: %s, expected %s", id, answer, held);
+    }
+
+    @Override
+    public Observation observe(Query query, boolean ofRevision) {
+        return Observation.of(held);
     }
 }

@@ -77,6 +77,7 @@ final class CommandModel {
             case CREATE -> world.lives.create(command.getCreate());
             case DROP -> world.lives.drop(command.getDrop().getObject());
             case SUBSCRIBE -> world.feeds.subscribe(command.getSubscribe().getFeed());
+            case TRANSACTION -> new TransactionModel(world, this::dispatch).apply(command.getTransaction());
             case REFUSED -> world.refused(command.getRefused().getCode());
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);
             default -> {

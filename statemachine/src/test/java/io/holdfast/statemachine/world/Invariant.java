@@ -7,6 +7,12 @@ public enum Invariant {
     EXACTLY_ONCE,
     /** Commands, queries and objects behave as SEMANTICS.md defines. */
     SEMANTICS,
+    /** A transaction takes effect as a whole. If it is refused, it changes nothing and ends no wait. */
+    ATOMIC,
+
+    /** A command is refused if its user lacks a right for it, and not otherwise. */
+    RIGHTS,
+
     /** A lock has at most one owner. */
     ONE_OWNER,
     /** The token of a grant is greater than the tokens of all earlier grants of all locks. */

@@ -163,4 +163,9 @@ public abstract class ObjectModel {
 
     /** Checks the answer to a query. */
     public abstract void checkAnswer(Query query, Answer answer, WorldModel world);
+
+    /** Returns what a condition of a transaction sees of a query of one value. */
+    public Observation observe(Query query, boolean ofRevision) {
+        throw new AssertionError("no condition reads a " + kind);
+    }
 }

@@ -24,6 +24,13 @@ final class OutcomeCheck {
     private int completed;
     private int violated;
 
+    /** Receives the expected outcome while a step of a transaction is applied; null otherwise. */
+    @Nullable
+    StepOutcome step;
+
+    /** Revision of the last expected reply. */
+    long lastRevision;
+
     OutcomeCheck(WorldModel world, ApplyResult applied, long revisionBefore, long revisionAfter) {
         this.world = world;
         this.completions = applied.completions();
@@ -34,6 +41,11 @@ final class OutcomeCheck {
 
     /** Expects a reply, which may depend on the reply of the kernel, and returns its revision. */
     long done(Invariant invariant, long session, long sequence, Function<Reply, Reply.Builder> right) {
+        lastRevision = step != null ? step.done(right) : expectDone(invariant, session, sequence, right);
+        return lastRevision;
+    }
+
+    private long expectDone(Invariant invariant, long session, long sequence, Function<Reply, Reply.Builder> right) {
         Outcome outcome = expect(
                 invariant, session, sequence, was -> was.hasDone() && isRight(was.getDone(), right), "as is right");
         return checkRevision(outcome.getDone().getRevision());
@@ -50,6 +62,10 @@ final class OutcomeCheck {
 
     /** Expects a refusal with that code and correct details. */
     void refused(Invariant invariant, long session, long sequence, RefusalCode code, Predicate<Refusal> right) {
+        if (step != null) {
+            step.refusal = code;
+            return;
+        }
         expect(
                 invariant,
                 session,
@@ -102,6 +118,20 @@ final class OutcomeCheck {
         return completed < completions.size() ? completions.get(completed) : null;
     }
 
+    /** Returns the next outcome of a command that does not wait. Outcomes of waiters may come before it. */
+    Outcome upcoming(long session, long sequence) {
+        return completions.subList(completed, completions.size()).stream()
+                .filter(each -> each.session().value() == session && each.sequence() == sequence)
+                .findFirst()
+                .orElseThrow(() -> missing(Invariant.ATOMIC, session, sequence, "the outcome of a transaction"))
+                .outcome();
+    }
+
+    /** Returns a revision after all revisions so far. */
+    long unusedRevision() {
+        return revisionAfter + 1;
+    }
+
     /** Returns the number of outcomes that were compared. */
     int position() {
         return completed;
@@ -127,7 +157,7 @@ final class OutcomeCheck {
     /** Checks that the revision belongs to this entry. */
     long checkRevision(long revision) {
         unless(
-                revision > revisionBefore && revision <= revisionAfter,
+                revision > revisionBefore && (revision <= revisionAfter || step != null),
                 Invariant.SEMANTICS,
                 "revision %s is not one of this entry",
                 revision);

@@ -25,6 +25,7 @@ public final class RareOperations {
         arrays();
         queue();
         KindGenerators.all().forEach(kind -> kind.appendRare(this));
+        TransactionGenerator.appendRare(this);
         lockAndCondition();
         barrier();
         expiry();
@@ -120,7 +121,7 @@ public final class RareOperations {
         String owner = "{ session: 1 tag: 2 client_name: 'client' host: 'host' }";
         log.send(
                 session,
-                "refused { code: DEADLOCK detail: 'detail' bound: 'bound' waited: true holder " + owner
+                "refused { code: DEADLOCK detail: 'detail' bound: 'bound' step: 1 waited: true holder " + owner
                         + " deadlock { object: 1 name: 'lock' waited_nanos: 1 held_nanos: 2 waiter " + owner
                         + " holder " + owner + " } }");
     }

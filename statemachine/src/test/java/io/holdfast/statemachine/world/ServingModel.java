@@ -23,6 +23,9 @@ final class ServingModel {
     private final WorldModel world;
     /** Deleted objects whose waiters are not all refused. */
     final TreeMap<Long, ObjectModel> deleted = new TreeMap<>();
+
+    private final TreeSet<Long> afterSteps = new TreeSet<>();
+
     /** Progress at the end of this part of the entry; null if the entry has work for everything. */
     private @Nullable ProgressSnapshot progress;
 
@@ -42,6 +45,9 @@ final class ServingModel {
 
     /** Returns whether the next waiter was served, with a correct outcome unless its session is ending. */
     boolean isServed(ModelWait wait, Predicate<Outcome> right) {
+        if (!mayServe(wait.object())) {
+            return false;
+        }
         if (progress == null) {
             return true;
         }
@@ -57,6 +63,24 @@ final class ServingModel {
         return world.reported.isNext(wait, right);
     }
 
+    /** Returns false during a step of a transaction, and notes the object then. */
+    boolean mayServe(long object) {
+        if (world.reported.step != null) {
+            afterSteps.add(object);
+        }
+        return world.reported.step == null;
+    }
+
+    /** Serves the waiters that the steps of a transaction have left. */
+    void afterSteps() {
+        for (Long id = afterSteps.pollFirst(); id != null; id = afterSteps.pollFirst()) {
+            ObjectModel object = deleted.getOrDefault(id, world.objects.get(id));
+            if (object != null) {
+                resume(object);
+            }
+        }
+    }
+
     /** Returns whether the next waiter moved to the queue of another object. */
     boolean hasMoved(ModelWait wait) {
         return progress == null || !progress.waits(wait);
@@ -64,7 +88,7 @@ final class ServingModel {
 
     /** Serves remaining objects, as long as the outcome of one of their waiters is reported next. */
     void catchUp(long except) {
-        while (progress != null) {
+        while (progress != null && world.reported.step == null) {
             Completion next = world.reported.peek();
             ModelSession session =
                     next == null ? null : world.sessions.get(next.session().value());

@@ -244,7 +244,13 @@ final class TrafficGenerator {
     }
 
     private Command.Builder command(SimulatedClient client) {
-        Command.Builder command = operation(client);
+        return guarded(
+                random.oneIn(12) && world.objects.size() >= 4
+                        ? new TransactionGenerator(random, world, () -> guarded(operation(client))).next()
+                        : operation(client));
+    }
+
+    private Command.Builder guarded(Command.Builder command) {
         if (random.oneIn(8)) {
             Guard guard = world.anyToken(random);
             if (guard != null) {

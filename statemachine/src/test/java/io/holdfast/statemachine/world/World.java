@@ -8,8 +8,8 @@ import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Query;
-import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Transaction;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.Script;
@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -267,11 +268,21 @@ public final class World {
      */
     private int rowsOfDeliveries(LogEntry entry, ApplyResult applied) {
         unapplied.addAll(entry.getItemsList());
-        QueueCommand last = QueueCommand.getDefaultInstance();
+        Command last = Command.getDefaultInstance();
         while (unapplied.size() > applied.backlog()) {
-            last = unapplied.remove().getCommand().getCommand().getQueue();
+            last = unapplied.remove().getCommand().getCommand();
         }
-        return last.getAck().getIdsCount() + 2 * last.getNack().getIdsCount();
+        return furtherRows(last);
+    }
+
+    /** Returns the rows that a command may change beyond one step: a transaction is not cut between its steps. */
+    private static int furtherRows(Command command) {
+        Transaction transaction = command.getTransaction();
+        return command.getQueue().getAck().getIdsCount()
+                + 2 * command.getQueue().getNack().getIdsCount()
+                + Stream.concat(transaction.getThenList().stream(), transaction.getOtherwiseList().stream())
+                        .mapToInt(step -> STEP_ROWS + furtherRows(step.getCommand()))
+                        .sum();
     }
 
     private void ask(long count, ReadContext context) {

@@ -136,6 +136,16 @@ public final class WorldModel {
         return serving.isServed(wait, right);
     }
 
+    /** Returns whether waits may be decided now. Otherwise {@link ObjectModel#serve} follows the transaction. */
+    public boolean mayServe(ObjectModel object) {
+        return serving.mayServe(object.id);
+    }
+
+    /** Returns the revision of the last expected reply. */
+    public long lastRevision() {
+        return reported.lastRevision;
+    }
+
     /** Returns whether the next waiter moved to the queue of another object with this part of the entry. */
     public boolean hasMoved(ModelWait wait) {
         return serving.hasMoved(wait);

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.array;
 
 import io.holdfast.client.array.ArrayInfo;
+import io.holdfast.client.array.ArraySteps;
 import io.holdfast.client.array.ArrayView;
 import io.holdfast.client.array.SharedArray;
 import io.holdfast.client.internal.codec.ScalarCodecs;
@@ -292,11 +293,11 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
         return new RemoteArray<>(object, typecode, length, executor.guarded(guard));
     }
 
-    private T decode(Value value) {
+    T decode(Value value) {
         return codec.decode(value, 1);
     }
 
-    private int checked(int index) {
+    int checked(int index) {
         if (index < 0 || index >= length) {
             throw new ArrayIndexOutOfBoundsException("There is no cell " + index + " in an array of " + length);
         }
@@ -304,12 +305,17 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
     }
 
     /** Checks the size here, because a value that is much too large would not fit into a frame. */
-    private Value encode(T value) {
+    Value encode(T value) {
         return executor.limits().checkedValue(codec.encode(value, 1));
     }
 
     @Override
     public String toString() {
         return "SharedArray[" + object + ", " + typecode.letter() + ", " + length + " cells]";
+    }
+
+    @Override
+    public ArraySteps<T> step() {
+        return new RemoteArraySteps<>(this, requests, executor);
     }
 }

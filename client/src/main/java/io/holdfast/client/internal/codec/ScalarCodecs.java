@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.codec;
 
+import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.Value;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -101,5 +102,12 @@ public final class ScalarCodecs {
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    /** Returns a value as a cell of that type stores it, so that a condition finds it equal. */
+    public static Value asStored(Typecode<?> typecode, Value value) {
+        return typecode.letter() == 'f' && value.hasReal()
+                ? Value.newBuilder().setReal((float) value.getReal()).build()
+                : value;
     }
 }

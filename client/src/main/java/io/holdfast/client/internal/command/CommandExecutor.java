@@ -11,7 +11,9 @@ import io.holdfast.client.internal.session.SessionLimits;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.StaleAnswer;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Query;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -86,6 +88,21 @@ public final class CommandExecutor {
     /** Returns an executor for one session. If that session is lost, calls fail and do not use the next one. */
     public CommandExecutor boundTo(Session session) {
         return new CommandExecutor(context, guards, session);
+    }
+
+    /** Returns the only session of this executor; null if it uses any. */
+    public @Nullable Session boundSession() {
+        return bound;
+    }
+
+    /** Returns the session that a call would use now. */
+    public Session currentSession() {
+        return session();
+    }
+
+    /** Adds the guards of this executor to a command that is a step of a transaction, and returns the command. */
+    public Command.Builder withGuards(Command.Builder step) {
+        return guarded(step);
     }
 
     // ---- other parts of the client ------------------------------------------------------------------
@@ -174,6 +191,12 @@ public final class CommandExecutor {
                         .submit(PendingRequest.query(query.query()), false)
                         .awaitUninterruptibly()
                         .answer());
+    }
+
+    /** Sends a query. The returned function waits for its answer, and throws an exception if it is refused. */
+    public Supplier<Answer> beginQuery(Query.Builder query) {
+        PendingRequest pending = session().submit(PendingRequest.query(query), false);
+        return () -> pending.awaitUninterruptibly().answer();
     }
 
     /** Sends a query without blocking. */

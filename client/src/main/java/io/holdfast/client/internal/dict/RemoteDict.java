@@ -3,6 +3,7 @@ package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.dict.DictInfo;
+import io.holdfast.client.dict.DictSteps;
 import io.holdfast.client.dict.Registration;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.dict.StaleDict;
@@ -290,5 +291,10 @@ public sealed class RemoteDict<K, V> extends DictMap<K, V> permits RemoteSortedD
     @Override
     public CompletableFuture<Map<K, V>> copyAsync() {
         return executor.reads().readAsync(whole.copy());
+    }
+
+    @Override
+    public DictSteps<K, V> step() {
+        return new RemoteDictSteps<>(requests, codec, bulk);
     }
 }

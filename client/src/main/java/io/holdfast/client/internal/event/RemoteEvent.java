@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.event;
 
 import io.holdfast.client.event.EventInfo;
+import io.holdfast.client.event.EventSteps;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
@@ -84,17 +85,17 @@ public final class RemoteEvent extends RemoteSignal<EventInfo> implements Shared
         return new RemoteEvent(object, executor.guarded(guard));
     }
 
-    private TypedCommand<@Nullable Void> setCommand() {
+    TypedCommand<@Nullable Void> setCommand() {
         return new TypedCommand<>(
                 command(EventCommand.newBuilder().setSet(EventSet.getDefaultInstance())), reply -> null);
     }
 
-    private TypedCommand<@Nullable Void> clearCommand() {
+    TypedCommand<@Nullable Void> clearCommand() {
         return new TypedCommand<>(
                 command(EventCommand.newBuilder().setClear(EventClear.getDefaultInstance())), reply -> null);
     }
 
-    private TypedQuery<Boolean> isSetQuery() {
+    TypedQuery<Boolean> isSetQuery() {
         return new TypedQuery<>(
                 Query.newBuilder()
                         .setEvent(EventQuery.newBuilder().setObject(id()).setIsSet(EventIsSet.getDefaultInstance())),
@@ -119,5 +120,10 @@ public final class RemoteEvent extends RemoteSignal<EventInfo> implements Shared
     @Override
     public String toString() {
         return "SharedEvent[" + object + "]";
+    }
+
+    @Override
+    public EventSteps step() {
+        return new RemoteEventSteps(this, executor);
     }
 }

@@ -10,6 +10,7 @@ import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteSignal;
 import io.holdfast.client.latch.LatchInfo;
+import io.holdfast.client.latch.LatchSteps;
 import io.holdfast.client.latch.SharedLatch;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
@@ -87,12 +88,12 @@ public final class RemoteLatch extends RemoteSignal<LatchInfo> implements Shared
         return new RemoteLatch(object, executor.guarded(guard));
     }
 
-    private TypedCommand<@Nullable Void> countDownCommand() {
+    TypedCommand<@Nullable Void> countDownCommand() {
         return new TypedCommand<>(
                 command(LatchCommand.newBuilder().setCountDown(LatchCountDown.getDefaultInstance())), reply -> null);
     }
 
-    private TypedCommand<Boolean> trySetCountCommand(int count) {
+    TypedCommand<Boolean> trySetCountCommand(int count) {
         requireAtLeast(1, count);
         return new TypedCommand<>(
                 command(LatchCommand.newBuilder()
@@ -107,7 +108,7 @@ public final class RemoteLatch extends RemoteSignal<LatchInfo> implements Shared
         }
     }
 
-    private TypedQuery<Long> countQuery() {
+    TypedQuery<Long> countQuery() {
         return new TypedQuery<>(
                 Query.newBuilder()
                         .setLatch(LatchQuery.newBuilder()
@@ -134,5 +135,10 @@ public final class RemoteLatch extends RemoteSignal<LatchInfo> implements Shared
     @Override
     public String toString() {
         return "SharedLatch[" + object + "]";
+    }
+
+    @Override
+    public LatchSteps step() {
+        return new RemoteLatchSteps(this, executor);
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.list.ListInfo;
+import io.holdfast.client.list.ListSteps;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.list.StaleList;
 import io.holdfast.client.lock.LockHandle;
@@ -263,5 +264,10 @@ public final class RemoteList<E extends @Nullable Object> extends ListCollection
     @Override
     protected void removeRange(int from, int to) {
         removeSlice(from, to, 1);
+    }
+
+    @Override
+    public ListSteps<E> step() {
+        return new RemoteListSteps<>(requests, codec);
     }
 }

@@ -16,6 +16,7 @@ import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.namespace.NamespaceInfo;
+import io.holdfast.client.namespace.NamespaceSteps;
 import io.holdfast.client.namespace.SharedNamespace;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.SharedObject;
@@ -222,5 +223,10 @@ public final class RemoteNamespace extends RemoteObject<NamespaceInfo> implement
             return "#" + object.id();
         }
         return value instanceof String ? "'" + value + "'" : String.valueOf(value);
+    }
+
+    @Override
+    public NamespaceSteps step() {
+        return new RemoteNamespaceSteps(requests, codec, executor);
     }
 }

@@ -7,7 +7,10 @@ import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
+import io.holdfast.client.internal.transaction.Grant;
+import io.holdfast.client.internal.transaction.RemoteStep;
 import io.holdfast.client.queue.Delivery;
+import io.holdfast.client.step.Step;
 import io.holdfast.protocol.v1.QueueItem;
 import java.time.Duration;
 import java.util.List;
@@ -97,6 +100,23 @@ final class RemoteDelivery<E> implements Delivery<E> {
         if (phase.get() == Phase.OPEN && session.state() != SessionState.LOST) {
             nack();
         }
+    }
+
+    @Override
+    public Step<@Nullable Void> ackStep() {
+        return step(QueueRequests::acknowledge);
+    }
+
+    @Override
+    public Step<@Nullable Void> nackStep() {
+        return step(QueueRequests::reject);
+    }
+
+    private Step<@Nullable Void> step(Settling operation) {
+        return RemoteStep.releasing(
+                requests.executor().client(),
+                new Grant(this, this::begin, this::ended, this::failed),
+                () -> new RemoteStep.Release(requests.executor(), operation.of(requests, List.of(id()))));
     }
 
     private interface Settling {

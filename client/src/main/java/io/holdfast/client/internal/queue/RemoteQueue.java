@@ -13,6 +13,7 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.queue.Delivery;
 import io.holdfast.client.queue.QueueOptions;
+import io.holdfast.client.queue.QueueSteps;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.QueueAnswer;
@@ -339,5 +340,10 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
     @Override
     public SharedQueue<E> guardedBy(Guard guard) {
         return new RemoteQueue<>(this, requests.with(requests.executor().guarded(guard)));
+    }
+
+    @Override
+    public QueueSteps<E> step() {
+        return new RemoteQueueSteps<>(requests, bulk);
     }
 }

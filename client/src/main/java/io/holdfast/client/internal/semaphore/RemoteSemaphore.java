@@ -11,6 +11,7 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.semaphore.SemaphoreInfo;
 import io.holdfast.client.semaphore.SemaphoreOptions;
+import io.holdfast.client.semaphore.SemaphoreSteps;
 import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.protocol.v1.Ownership;
 import io.holdfast.protocol.v1.Parameters;
@@ -149,5 +150,10 @@ public final class RemoteSemaphore extends RemoteObject<SemaphoreInfo> implement
     @Override
     public String toString() {
         return "SharedSemaphore[" + requests.object() + "]";
+    }
+
+    @Override
+    public SemaphoreSteps step() {
+        return new RemoteSemaphoreSteps(requests);
     }
 }

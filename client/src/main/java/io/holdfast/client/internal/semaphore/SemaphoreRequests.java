@@ -10,6 +10,8 @@ import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.Session;
+import io.holdfast.client.internal.transaction.RemoteStep;
+import io.holdfast.client.step.Step;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.SemaphoreAcquire;
@@ -108,6 +110,27 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
             release.end(false); // the command may not have been submitted
             throw e;
         }
+    }
+
+    Step<@Nullable Void> acquireStep(int permits) {
+        int wanted = checked(permits);
+        return RemoteStep.<@Nullable Void>acquiring(
+                executor, () -> this.<@Nullable Void>acquire(wanted, 0, null, null));
+    }
+
+    Step<@Nullable Void> releaseStep(int permits) {
+        int returned = checked(permits);
+        return RemoteStep.releasing(executor.client(), null, () -> {
+            HeldPermits.Release release = held.release(object.id(), returned);
+            if (release.lost() > 0) {
+                release.end(false); // the single call must still find them
+                requireNoneLost(release);
+            }
+            Session session = release.session();
+            return new RemoteStep.Release(
+                    session == null ? executor : executor.boundTo(session),
+                    releaseCommand(returned, owned ? release : null));
+        });
     }
 
     private void requireNoneLost(HeldPermits.Release release) {

@@ -3,6 +3,7 @@ package io.holdfast.client.internal.session;
 
 import io.holdfast.client.errors.CompactedException;
 import io.holdfast.client.errors.DeadlockException;
+import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.NoSuchObjectException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.ObjectMismatchException;
@@ -12,9 +13,11 @@ import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.ServerFaultException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.errors.StaleTokenException;
+import io.holdfast.client.errors.WouldWaitException;
 import io.holdfast.protocol.v1.DeadlockLink;
 import io.holdfast.protocol.v1.Owner;
 import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
@@ -24,6 +27,10 @@ public final class Refusals {
 
     public static RuntimeException exceptionFor(Refusal refusal) {
         String detail = refusal.getDetail().isEmpty() ? refusal.getCode().name() : refusal.getDetail();
+        if (refusal.getStep() != 0
+                && (refusal.getCode() == RefusalCode.NOT_HELD || refusal.getCode() == RefusalCode.HELD_BY_ANOTHER)) {
+            return new LeaseLostException(detail); // a step releases only what this client has acquired
+        }
         return switch (refusal.getCode()) {
             case INVALID_ARGUMENT, TOO_LARGE -> new IllegalArgumentException(detail);
             case WRONG_TYPE -> new ClassCastException(detail);
@@ -42,6 +49,7 @@ public final class Refusals {
                 new DeadlockException(
                         detail,
                         refusal.getDeadlockList().stream().map(Refusals::link).toList());
+            case WOULD_WAIT -> new WouldWaitException(detail);
             case SHUT_DOWN -> new QueueShutDownException(detail);
             case CANCELLED -> new CancellationException(detail);
             case RESOURCE_EXHAUSTED -> new ResourceExhaustedException(detail, refusal.getBound());

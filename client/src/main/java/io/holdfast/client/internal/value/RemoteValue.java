@@ -17,6 +17,7 @@ import io.holdfast.client.object.StaleAnswer;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
+import io.holdfast.client.value.ValueSteps;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
@@ -172,28 +173,28 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
     }
 
     /** Checks the size here, because a value that is much too large would not fit into a frame. */
-    private Value encode(T value) {
+    Value encode(T value) {
         return executor.limits().checkedValue(codec.encode(value, 1));
     }
 
-    private T decode(Value value) {
+    T decode(Value value) {
         return codec.decode(value, 1);
     }
 
-    private TypedQuery<Value> getQuery() {
+    TypedQuery<Value> getQuery() {
         return new TypedQuery<>(
                 Query.newBuilder()
                         .setValue(ValueQuery.newBuilder().setObject(id()).setGet(ValueGet.getDefaultInstance())),
                 answer -> answer.getValue().getValue());
     }
 
-    private TypedCommand<@Nullable Void> setCommand(T value) {
+    TypedCommand<@Nullable Void> setCommand(T value) {
         return new TypedCommand<>(
                 command(ValueCommand.newBuilder().setSet(ValueSet.newBuilder().setValue(encode(value)))),
                 reply -> null);
     }
 
-    private TypedCommand<Boolean> compareAndSetCommand(Value expected, Value update) {
+    TypedCommand<Boolean> compareAndSetCommand(Value expected, Value update) {
         return new TypedCommand<>(
                 command(ValueCommand.newBuilder()
                         .setCompareAndSet(ValueCompareAndSet.newBuilder()
@@ -202,17 +203,17 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
                 reply -> reply.getDecided());
     }
 
-    private TypedCommand<T> getAndAddCommand(T delta) {
+    TypedCommand<T> getAndAddCommand(T delta) {
         return answering(ValueCommand.newBuilder()
                 .setGetAndAdd(ValueGetAndAdd.newBuilder().setDelta(encode(delta))));
     }
 
-    private TypedCommand<T> addAndGetCommand(T delta) {
+    TypedCommand<T> addAndGetCommand(T delta) {
         return answering(ValueCommand.newBuilder()
                 .setAddAndGet(ValueAddAndGet.newBuilder().setDelta(encode(delta))));
     }
 
-    private TypedCommand<T> getAndSetCommand(T value) {
+    TypedCommand<T> getAndSetCommand(T value) {
         return answering(ValueCommand.newBuilder()
                 .setGetAndSet(ValueGetAndSet.newBuilder().setValue(encode(value))));
     }
@@ -229,5 +230,10 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
     @Override
     public String toString() {
         return "SharedValue[" + object + ", " + typecode.letter() + "]";
+    }
+
+    @Override
+    public ValueSteps<T> step() {
+        return new RemoteValueSteps<>(this, executor);
     }
 }

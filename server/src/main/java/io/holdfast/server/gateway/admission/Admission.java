@@ -146,7 +146,7 @@ public final class Admission {
         if (values.entries() > Limits.UPDATE_ENTRIES) {
             return tooMany("update-entries", "entries", values.entries(), Limits.UPDATE_ENTRIES);
         }
-        int parts = values.stored().size() > 1 ? ValueParts.in(command) : 0;
+        int parts = values.stored().size() > 1 || command.hasTransaction() ? ValueParts.in(command) : 0;
         if (parts > Limits.VALUE_PARTS) {
             return tooMany("value-parts", "parts in its lists and maps", parts, Limits.VALUE_PARTS);
         }

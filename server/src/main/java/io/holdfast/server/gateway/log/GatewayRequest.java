@@ -3,6 +3,7 @@ package io.holdfast.server.gateway.log;
 
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.ValueParts;
+import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogItem;
@@ -69,10 +70,19 @@ public interface GatewayRequest {
         }
 
         public static Append of(LogItem item, WindowShare share) {
+            return of(item, share, WorkEstimates.key(item));
+        }
+
+        /** Returns the request for an item whose command has this description. */
+        public static Append of(LogItem item, WindowShare share, Call<?, ?> call) {
+            return of(item, share, WorkEstimates.key(item, call.operation()));
+        }
+
+        private static Append of(LogItem item, WindowShare share, long workKey) {
             int bytes = item.getSerializedSize();
             int parts =
                     bytes < COUNTED_BYTES ? 0 : ValueParts.in(item.getCommand().getCommand());
-            return new Append(item, bytes + PART_BYTES * parts, share, WorkEstimates.key(item));
+            return new Append(item, bytes + PART_BYTES * parts, share, workKey);
         }
 
         @Override

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.holdfast.protocol.v1.OptionsProto;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.statemachine.Kinds;
+import io.holdfast.statemachine.access.Call;
 import java.util.BitSet;
 
 /**
@@ -21,8 +22,12 @@ public final class SlowQueries {
     private SlowQueries() {}
 
     public static boolean contains(Query query) {
-        return SLOW.get(index(
-                query.getQuestionCase().getNumber(), Kinds.ALL.describe(query).operation()));
+        return contains(query, Kinds.ALL.describe(query));
+    }
+
+    /** Returns the same for a query with this description. */
+    public static boolean contains(Query query, Call<?, ?> call) {
+        return SLOW.get(index(query.getQuestionCase().getNumber(), call.operation()));
     }
 
     private static BitSet readOptions() {

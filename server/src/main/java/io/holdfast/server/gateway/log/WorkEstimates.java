@@ -45,7 +45,11 @@ public final class WorkEstimates {
 
     /** Notes the units that an item took. */
     public void learn(LogItem item, long work) {
-        long key = key(item);
+        learn(item, key(item), work);
+    }
+
+    /** Notes the same for an item whose key is known. */
+    public void learn(LogItem item, long key, long work) {
         long stored = means.get(index(key));
         float rest = Math.max(0, work - visibleUnits(item));
         float mean = belongsTo(stored, key) ? mean(stored) + WEIGHT * (rest - mean(stored)) : rest;
@@ -75,9 +79,17 @@ public final class WorkEstimates {
 
     /** Returns a hash whose high half is not 0. Items other than commands have one key for all sessions. */
     static long key(LogItem item) {
+        return key(
+                item,
+                item.hasCommand()
+                        ? Kinds.ALL.describe(item.getCommand().getCommand()).operation()
+                        : 0);
+    }
+
+    /** Returns the same for an item whose command was described before. */
+    static long key(LogItem item, int operation) {
         Command command = item.getCommand().getCommand();
         int kind = command.getOperationCase().getNumber() << 8;
-        int operation = Kinds.ALL.describe(command).operation();
         long key = item.getCommand().getSession() << 24
                 ^ (long) (kind | operation) << 8
                 ^ item.getItemCase().getNumber();

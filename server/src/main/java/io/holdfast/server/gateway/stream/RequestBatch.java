@@ -18,10 +18,12 @@ import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.store.StoreException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,9 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     private final List<StreamRequest.CursorRequest> cursors = new ArrayList<>();
     private final List<PositionedRequest> reads = new ArrayList<>();
     private final List<StreamRequest.QueryRequest> deferred = new ArrayList<>();
+    /** Appended items whose work is not known yet, with the keys of their estimates. */
+    private final Queue<GatewayRequest.Append> unapplied = new ArrayDeque<>();
+
     /** Work of each stream's queries that should have been deferred. */
     private final Map<SessionStream, Long> excessWork = new HashMap<>();
 
@@ -73,6 +78,7 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
                 addOnlyAcknowledgements(append.item());
             } else {
                 entry.addItems(append.item());
+                unapplied.add(append);
             }
         } else if (request instanceof GatewayRequest.SessionOpening opening) {
             if (opening.begin().getAsBoolean()) {
@@ -154,8 +160,14 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // an item that was read from the backlog is another object
     public void onItem(LogItem item, long work) {
-        term.pace().estimates().learn(item, work);
+        GatewayRequest.Append next = unapplied.peek();
+        if (next != null && next.item() == item) {
+            term.pace().estimates().learn(item, unapplied.remove().workKey(), work);
+        } else {
+            term.pace().estimates().learn(item, work);
+        }
     }
 
     private boolean isNext(int position) {

@@ -16,6 +16,7 @@ import io.holdfast.server.gateway.admission.RequestRate;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.OutcomeLookup;
+import io.holdfast.server.gateway.log.SlowQueries;
 import io.holdfast.server.gateway.log.WindowShare;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ReadContext;
@@ -72,14 +73,14 @@ final class RequestRouter implements RequestWindow.Target {
         switch (request.getRequestCase()) {
             case COMMAND -> {
                 stream.times.begin(request.getCommand());
-                command(session, admit(request.getCommand(), call, tooMany), share);
+                command(session, admit(request.getCommand(), call, tooMany), call, share);
             }
             case RECALL -> {
                 long sequence = request.getRecall().getSequence();
                 batcher.add(
                         new GatewayRequest.StateRead(context -> recall(session, sequence, context), session, share));
             }
-            case QUERY -> query(request.getQuery(), tooMany, bytes, share);
+            case QUERY -> query(request.getQuery(), call, tooMany, bytes, share);
             case ACKNOWLEDGE -> acknowledge(session, request.getAcknowledge().getSequencesList(), share);
             case REQUEST_NOT_SET ->
                 stream.refuse(
@@ -123,14 +124,14 @@ final class RequestRouter implements RequestWindow.Target {
         return refusal == null ? admission.admit(command) : admission.refuse(command, refusal);
     }
 
-    private void command(SessionId session, Command command, WindowShare share) {
+    private void command(SessionId session, Command command, Call<?, ?> call, WindowShare share) {
         SessionCommand admitted = SessionCommand.newBuilder()
                 .setSession(session.value())
                 .setCommand(command)
                 .setLowDisk(admission.lowDisk())
                 .build();
         GatewayRequest.Append append = GatewayRequest.Append.of(
-                LogItem.newBuilder().setCommand(admitted).build(), share);
+                LogItem.newBuilder().setCommand(admitted).build(), share, call);
         RemovalAudit.Removal removal = permissions.beginRemoval(stream.identity.login(), command);
         if (removal == null) {
             batcher.add(append);
@@ -140,7 +141,7 @@ final class RequestRouter implements RequestWindow.Target {
         }
     }
 
-    private void query(Query query, @Nullable Refusal tooMany, int bytes, WindowShare share) {
+    private void query(Query query, Call<?, ?> call, @Nullable Refusal tooMany, int bytes, WindowShare share) {
         if (tooMany != null) {
             admission.count(tooMany);
             stream.add(query.getId(), Answer.newBuilder().setRefused(tooMany).build());
@@ -152,7 +153,8 @@ final class RequestRouter implements RequestWindow.Target {
             cursors.query(stream, query, share);
         } else {
             stream.times.begin(query);
-            batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share));
+            boolean isSlow = SlowQueries.contains(query, call);
+            batcher.add(new StreamRequest.QueryRequest(query, stream, bytes, share, isSlow));
         }
     }
 

@@ -6,6 +6,7 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Acknowledge;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.server.gateway.admission.ResultSizes;
+import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.FairQueue;
 import io.holdfast.server.gateway.log.WindowShare;
 import io.holdfast.statemachine.Kinds;
@@ -16,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queue of the requests that one stream has received. It passes them on in order, while the sum of these three is below
@@ -102,6 +104,9 @@ final class RequestWindow implements WindowShare.Window {
     private volatile boolean closed;
     private boolean revoked;
 
+    /** Description of the first request, while it waits for room. Only the thread in {@link #pump} uses it. */
+    private @Nullable Call<?, ?> firstCall;
+
     RequestWindow(Target target, ResultSizes sizes, Totals totals) {
         this.target = target;
         this.sizes = sizes;
@@ -153,7 +158,8 @@ final class RequestWindow implements WindowShare.Window {
                 dropAll();
                 return;
             }
-            Call<?, ?> call = describe(next.request());
+            Call<?, ?> call = firstCall != null ? firstCall : describe(next.request());
+            firstCall = call;
             int estimate = sizes.estimate(next.request(), call);
             int largeResult = estimate > LARGE_RESULT_BYTES ? estimate : 0;
             long cost = (long) next.bytes() + estimate;
@@ -177,6 +183,7 @@ final class RequestWindow implements WindowShare.Window {
 
     private void remove(Waiting first) {
         waiting.remove();
+        firstCall = null;
         waitingBytes.addAndGet(-first.bytes());
         totals.waiting().addAndGet(-first.bytes());
     }

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.client.internal.transaction;
+
+import io.holdfast.client.errors.DecodingException;
+import io.holdfast.client.errors.HoldfastException;
+import io.holdfast.client.errors.TransactionConflictException;
+import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.step.Precondition;
+import io.holdfast.client.step.Read;
+import io.holdfast.client.step.Step;
+import io.holdfast.client.transaction.Attempt;
+import io.holdfast.client.transaction.Transaction;
+import io.holdfast.protocol.v1.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt of an optimistic transaction: each read becomes the condition that its answer is unchanged. */
+public final class OptimisticAttempt implements Attempt {
+    /** Number of attempts unless the caller names one. Their delays sum to about 2 s. */
+    public static final int DEFAULT_ATTEMPTS = 100;
+
+    private static final long FIRST_DELAY_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long MOST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final CommandExecutor executor;
+    private final List<Precondition> unchanged = new ArrayList<>();
+    private final List<Step<?>> steps = new ArrayList<>();
+    private boolean isOver;
+
+    private OptimisticAttempt(CommandExecutor executor) {
+        this.executor = executor;
+    }
+
+    /** Calls the function until one of its attempts commits, and returns the result of that call. */
+    public static <T extends @Nullable Object> T run(
+            CommandExecutor executor, int attempts, Function<? super Attempt, T> function) {
+        if (attempts < 1) {
+            throw new IllegalArgumentException("The number of attempts is not positive: " + attempts);
+        }
+        for (int failed = 0; failed < attempts; failed++) {
+            if (failed > 1) { // one conflict is no sign of contention
+                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(mostDelayNanos(failed)));
+            }
+            OptimisticAttempt attempt = new OptimisticAttempt(executor);
+            T result;
+            try {
+                result = function.apply(attempt);
+            } catch (RuntimeException e) {
+                if (attempt.mayBeInconsistent(e)) {
+                    continue;
+                }
+                throw e;
+            } finally {
+                attempt.isOver = true;
+            }
+            if (attempt.commit()) {
+                return result;
+            }
+        }
+        throw new TransactionConflictException("Other calls have changed what the transaction had read, in each of its "
+                + attempts + " attempts. Nothing was changed. Try again later, or take turns with a lock.");
+    }
+
+    /** Returns the bound of the random delay after that many conflicts. */
+    static long mostDelayNanos(int conflicts) {
+        return Math.min(MOST_DELAY_NANOS, FIRST_DELAY_NANOS << Math.min(conflicts, 20));
+    }
+
+    private boolean commit() {
+        return (steps.isEmpty() && unchanged.size() <= 1)
+                || conditions().then(steps).commit().succeeded();
+    }
+
+    /** Returns whether reads of different moments may have caused the exception of the function. */
+    private boolean mayBeInconsistent(RuntimeException thrown) {
+        if (unchanged.isEmpty() || (thrown instanceof HoldfastException && !(thrown instanceof DecodingException))) {
+            return false;
+        }
+        try {
+            return !conditions().commit().succeeded();
+        } catch (RuntimeException e) {
+            thrown.addSuppressed(e);
+            return false;
+        }
+    }
+
+    private Transaction conditions() {
+        return new RemoteTransaction(executor).when(unchanged.toArray(Precondition[]::new));
+    }
+
+    @Override
+    public <T extends @Nullable Object> T read(Read<T> read) {
+        return begin(read).get();
+    }
+
+    @Override
+    public <T extends @Nullable Object> List<T> readAll(List<? extends Read<T>> reads) {
+        List<Supplier<T>> begun = new ArrayList<>(reads.size());
+        reads.forEach(read -> begun.add(begin(read)));
+        List<T> values = new ArrayList<>(reads.size());
+        begun.forEach(answer -> values.add(answer.get()));
+        return values;
+    }
+
+    /** Sends a read. The returned function waits for its answer. */
+    private <T extends @Nullable Object> Supplier<T> begin(Read<T> read) {
+        requireRunning();
+        RemoteRead<T> own = (RemoteRead<T>) RemoteStep.require(read, executor.client());
+        Supplier<Answer> pending = executor.beginQuery(own.query().toBuilder());
+        return () -> {
+            Answer answer = pending.get();
+            unchanged.add(own.isUnchanged(answer));
+            return own.decode(answer);
+        };
+    }
+
+    @Override
+    public void then(Step<?>... added) {
+        requireRunning();
+        for (Step<?> step : added) {
+            steps.add(RemoteStep.require(step, executor.client()).withoutResult());
+        }
+    }
+
+    private void requireRunning() {
+        if (isOver) {
+            throw new IllegalStateException(
+                    "The attempt is over. Use it only within the function that has received it.");
+        }
+    }
+}

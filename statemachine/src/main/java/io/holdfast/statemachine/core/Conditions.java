@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.core;
+
+import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.Comparison;
+import io.holdfast.protocol.v1.Comparison.Operator;
+import io.holdfast.protocol.v1.DictAnswer;
+import io.holdfast.protocol.v1.DictFound;
+import io.holdfast.protocol.v1.ListAnswer;
+import io.holdfast.protocol.v1.ListExtent;
+import io.holdfast.protocol.v1.NamespaceAnswer;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.values.ValueRules;
+import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the answers to queries with operands, for the conditions of transactions. */
+public final class Conditions {
+    private static final int FRACTION_BITS = 52;
+
+    /** Exponent of the least positive real. */
+    private static final int LEAST_EXPONENT = Double.MIN_EXPONENT - FRACTION_BITS;
+
+    private Conditions() {}
+
+    /** Returns why a comparison is not valid in any state; null if it is. */
+    public static @Nullable String problem(Comparison comparison) {
+        Query query = comparison.getQuery();
+        if (comparison.getOperator() == Operator.UNRECOGNIZED) {
+            return "its operator is unknown";
+        }
+        if (comparison.getOfRevision()
+                && !query.getDict().hasGet()
+                && !query.getList().hasSize()) {
+            return "only an entry of a dict, and a list, have a revision";
+        }
+        String problem = comparison.hasOperand() ? ValueRules.problem(comparison.getOperand()) : null;
+        return problem == null && isOrdering(comparison) && !isNumber(comparison.getOperand())
+                ? "only numbers have an order"
+                : problem;
+    }
+
+    /** Returns the answer as the comparison sees it; null if it is absent. */
+    static @Nullable Value observed(Comparison comparison, Answer.Builder answer) {
+        return switch (answer.getAnswerCase()) {
+            case DICT -> observed(answer.getDict(), comparison.getOfRevision());
+            case LIST -> observed(answer.getList(), comparison.getOfRevision());
+            case NAMESPACE -> observed(answer.getNamespace());
+            case ARRAY ->
+                answer.getArray().hasValue()
+                        ? answer.getArray().getValue()
+                        : of(answer.getArray().getLength());
+            case VALUE -> answer.getValue().getValue();
+            case QUEUE -> of(answer.getQueue().getSize());
+            case EVENT -> of(answer.getEvent().getSet());
+            case LATCH -> of(answer.getLatch().getCount());
+            default -> throw new IllegalStateException("no condition compares an answer " + answer.getAnswerCase());
+        };
+    }
+
+    private static @Nullable Value observed(DictAnswer answer, boolean ofRevision) {
+        if (!answer.hasFound()) {
+            return answer.hasSize() ? of(answer.getSize()) : of(answer.getContains());
+        }
+        DictFound found = answer.getFound();
+        if (!found.hasValue()) {
+            return null;
+        }
+        return ofRevision ? of(found.getRevision()) : found.getValue();
+    }
+
+    private static Value observed(ListAnswer answer, boolean ofRevision) {
+        ListExtent extent = answer.getExtent();
+        return answer.hasValue() ? answer.getValue() : of(ofRevision ? extent.getVersion() : extent.getSize());
+    }
+
+    private static @Nullable Value observed(NamespaceAnswer answer) {
+        if (answer.hasContains()) {
+            return of(answer.getContains());
+        }
+        return answer.getFound().hasValue() ? answer.getFound().getValue() : null;
+    }
+
+    /** Returns whether the comparison cannot be applied to the answer. */
+    static boolean isWrongType(Comparison comparison, @Nullable Value observed) {
+        return observed != null && isOrdering(comparison) && !isNumber(observed);
+    }
+
+    /** Returns the result of a valid comparison with an answer of the right type. */
+    static boolean isTrue(Comparison comparison, @Nullable Value observed) {
+        Value operand = comparison.getOperand();
+        if (!isOrdering(comparison)) {
+            boolean isEqual = observed == null
+                    ? !comparison.hasOperand()
+                    : comparison.hasOperand() && ValueRules.equal(observed, operand);
+            return isEqual == (comparison.getOperator() == Operator.EQUAL);
+        }
+        if (observed == null || Double.isNaN(observed.getReal()) || Double.isNaN(operand.getReal())) {
+            return false;
+        }
+        int order = compare(observed, operand);
+        return switch (comparison.getOperator()) {
+            case LESS -> order < 0;
+            case AT_MOST -> order <= 0;
+            case GREATER -> order > 0;
+            default -> order >= 0;
+        };
+    }
+
+    /** Compares two numbers exactly, also an integer with a real that is close to it. */
+    private static int compare(Value one, Value other) {
+        if (one.hasInteger() && other.hasInteger()) {
+            return Long.compare(one.getInteger(), other.getInteger());
+        }
+        if (Double.isInfinite(one.getReal()) || Double.isInfinite(other.getReal())) {
+            return Double.compare(one.getReal(), other.getReal()); // an integer counts as 0, which is finite
+        }
+        return exact(one).compareTo(exact(other));
+    }
+
+    /** Returns a finite number as a whole multiple of the least real. A BigDecimal is too slow for huge integers. */
+    private static BigInteger exact(Value number) {
+        if (number.hasReal()) {
+            int exponent = Math.max(Math.getExponent(number.getReal()), Double.MIN_EXPONENT) - FRACTION_BITS;
+            return BigInteger.valueOf((long) Math.scalb(number.getReal(), -exponent))
+                    .shiftLeft(exponent - LEAST_EXPONENT);
+        }
+        BigInteger whole = number.hasInteger()
+                ? BigInteger.valueOf(number.getInteger())
+                : new BigInteger(number.getBigInteger().toByteArray());
+        return whole.shiftLeft(-LEAST_EXPONENT);
+    }
+
+    private static boolean isOrdering(Comparison comparison) {
+        return comparison.getOperator() != Operator.EQUAL && comparison.getOperator() != Operator.NOT_EQUAL;
+    }
+
+    private static boolean isNumber(Value value) {
+        return value.hasInteger() || value.hasReal() || value.hasBigInteger();
+    }
+
+    private static Value of(long number) {
+        return Value.newBuilder().setInteger(number).build();
+    }
+
+    private static Value of(boolean truth) {
+        return Value.newBuilder().setBoolean(truth).build();
+    }
+}
