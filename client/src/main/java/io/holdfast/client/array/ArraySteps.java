@@ -6,7 +6,8 @@ import io.holdfast.client.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for an array. Each step does what the method of {@link SharedArray} with its name does.
+ * Creates the steps of transactions for an array. Each step does what the method of {@link SharedArray} with its name
+ * does.
  */
 public interface ArraySteps<T> {
     /** Reads a cell. */

@@ -7,7 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for a dict. Each step does what the method of {@link SharedDict} with its name does.
+ * Creates the steps of transactions for a dict. Each step does what the method of {@link SharedDict} with its name
+ * does.
  */
 public interface DictSteps<K, V> {
     /** Reads the value of a key; null if it is absent. */

@@ -6,7 +6,8 @@ import io.holdfast.client.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for an event. Each step does what the method of {@link SharedEvent} with its name does.
+ * Creates the steps of transactions for an event. Each step does what the method of {@link SharedEvent} with its name
+ * does.
  */
 public interface EventSteps {
     /** Reads the flag. */

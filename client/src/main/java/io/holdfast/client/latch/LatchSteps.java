@@ -6,7 +6,8 @@ import io.holdfast.client.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for a latch. Each step does what the method of {@link SharedLatch} with its name does.
+ * Creates the steps of transactions for a latch. Each step does what the method of {@link SharedLatch} with its name
+ * does.
  */
 public interface LatchSteps {
     /** Reads the count. */

@@ -7,8 +7,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for a list. Each step does what the method of {@link SharedList} with its name does.
- * A step would wait while the cluster sorts or rearranges the list in pieces.
+ * Creates the steps of transactions for a list. Each step does what the method of {@link SharedList} with its name
+ * does. A step would wait while the cluster sorts or rearranges the list in pieces.
  */
 public interface ListSteps<E extends @Nullable Object> {
     /** Reads an element. A negative index counts from the end. */

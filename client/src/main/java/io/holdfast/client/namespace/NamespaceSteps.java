@@ -6,7 +6,8 @@ import io.holdfast.client.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for a namespace. Each step does what the method of {@link SharedNamespace} with its name does.
+ * Creates the steps of transactions for a namespace. Each step does what the method of {@link SharedNamespace} with its
+ * name does.
  */
 public interface NamespaceSteps {
     /** Reads an attribute. Unlike the single call, the result is null if it is absent. */

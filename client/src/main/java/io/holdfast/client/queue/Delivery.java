@@ -87,8 +87,8 @@ public interface Delivery<E> extends AutoCloseable {
     void close();
 
     /**
-     * Returns {@link #ack} as a step of a transaction. Other steps of that transaction take effect exactly once for this
-     * item, however often it is delivered. Does not block.
+     * Returns {@link #ack} as a step of a transaction. Other steps of that transaction take effect exactly once for
+     * this item, however often it is delivered. Does not block.
      */
     default Step<@Nullable Void> ackStep() {
         throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");

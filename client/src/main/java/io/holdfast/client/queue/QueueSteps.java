@@ -7,8 +7,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for a queue. Each step does what the method of {@link SharedQueue} with its name does.
- * No step takes an item: receive it first, and then use {@link Delivery#ackStep}.
+ * Creates the steps of transactions for a queue. Each step does what the method of {@link SharedQueue} with its name
+ * does. No step takes an item: receive it first, and then use {@link Delivery#ackStep}.
  */
 public interface QueueSteps<E> {
     /** Reads the number of items. */

@@ -34,8 +34,8 @@ public interface Transaction {
     Transaction when(Precondition... conditions);
 
     /**
-     * Adds the condition that the token of the guard is current. Unlike {@link #guardedBy(Guard)}, a stale token selects
-     * {@link #otherwise}.
+     * Adds the condition that the token of the guard is current. Unlike {@link #guardedBy(Guard)}, a stale token
+     * selects {@link #otherwise}.
      */
     Transaction whenHeld(Guard guard);
 
@@ -49,8 +49,8 @@ public interface Transaction {
     Transaction otherwise(Step<?>... steps);
 
     /**
-     * Lets the whole transaction take effect only if {@code held} holds its lock when the transaction begins. See {@link
-     * io.holdfast.client.lock.Guardable#guardedBy(LockHandle)}.
+     * Lets the whole transaction take effect only if {@code held} holds its lock when the transaction begins. See
+     * {@link io.holdfast.client.lock.Guardable#guardedBy(LockHandle)}.
      */
     Transaction guardedBy(LockHandle held);
 

@@ -6,7 +6,8 @@ import io.holdfast.client.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the steps of transactions for a value. Each step does what the method of {@link SharedValue} with its name does.
+ * Creates the steps of transactions for a value. Each step does what the method of {@link SharedValue} with its name
+ * does.
  */
 public interface ValueSteps<T> {
     /** Reads the value. */
