@@ -40,7 +40,7 @@ final class LockKeys {
     /** Adds the rows of a key that was not in use. */
     static void add(ApplyContext context, ObjectId id, LockRow lock) {
         LockKeyRow key = LockKeyRow.newBuilder().setLock(id.value()).build();
-        context.rows().insertUnread(KeyLocks.KEYS, KeyLocks.KEYS.key(lock.getTable(), lock.getKey()), key);
+        context.rows().insertUnread(KeyLocks.LOCK_KEYS, KeyLocks.LOCK_KEYS.key(lock.getTable(), lock.getKey()), key);
         context.rows().insertUnread(Tables.LOCKS, Tables.LOCKS.key(id.value()), lock);
         count(context, lock, +1);
     }
@@ -51,7 +51,7 @@ final class LockKeys {
         if (LockOwnership.isFree(lock)
                 && !LockOwnership.isClosed(lock)
                 && lock.getWaiters().getLength() == 0) {
-            rows.deleteUnread(KeyLocks.KEYS, KeyLocks.KEYS.key(lock.getTable(), lock.getKey()));
+            rows.deleteUnread(KeyLocks.LOCK_KEYS, KeyLocks.LOCK_KEYS.key(lock.getTable(), lock.getKey()));
             rows.delete(Tables.LOCKS, Tables.LOCKS.key(id.value()));
             count(context, lock, -1);
         } else {

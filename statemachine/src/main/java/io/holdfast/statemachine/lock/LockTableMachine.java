@@ -48,7 +48,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
 
     @Override
     public List<Table<?>> tables() {
-        return List.of(LockKeys.LOCK_TABLES, KeyLocks.KEYS);
+        return List.of(LockKeys.LOCK_TABLES, KeyLocks.LOCK_KEYS);
     }
 
     @Override
@@ -153,7 +153,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     public SweepProgress sweep(ApplyContext context, Contents contents, long number, @Nullable Key from, int limit) {
         return context.sweeps()
                 .remove(
-                        KeyLocks.KEYS,
+                        KeyLocks.LOCK_KEYS,
                         number,
                         from,
                         limit,
@@ -170,7 +170,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
         LockTableInspection.Builder state = LockTableInspection.newBuilder().setKeysTotal(table.getKeys());
         if (table.getKeys() > 0) { // a scan empties the buffer, and reads tombstones
             int limit = Math.min(table.getKeys(), Limits.INSPECTED_KEYS);
-            for (var key : context.view().scan(KeyLocks.KEYS, KeyLocks.KEYS.key(object.value()), limit)) {
+            for (var key : context.view().scan(KeyLocks.LOCK_KEYS, KeyLocks.LOCK_KEYS.key(object.value()), limit)) {
                 state.addKeys(inspect(context, new ObjectId(key.row().getLock()), LockTableMachine::countWaiters));
             }
         }

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadGrants {
     /** Grants by owner: {@code read grants | session | tag -> LockRow}. */
-    static final Table<LockRow> GRANTS =
+    static final Table<LockRow> READ_GRANTS =
             new Table<>(88, "READ_GRANTS", LockRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
 
     /** Sessions with grants, which spare each release a scan: {@code read grants | session -> ReadSessionRow}. */
-    static final Table<ReadSessionRow> SESSIONS =
+    static final Table<ReadSessionRow> READ_SESSIONS =
             new Table<>(89, "READ_SESSIONS", ReadSessionRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
 
     private ReadGrants() {}
@@ -50,11 +50,13 @@ final class ReadGrants {
     }
 
     static @Nullable LockRow find(View view, LockRow lock, long session, long tag) {
-        return lock.getReaders() == 0 ? null : view.get(GRANTS, GRANTS.key(lock.getReadGrants(), session, tag));
+        return lock.getReaders() == 0
+                ? null
+                : view.get(READ_GRANTS, READ_GRANTS.key(lock.getReadGrants(), session, tag));
     }
 
     static LockRow require(View view, LockRow lock, long session, long tag) {
-        return view.require(GRANTS, GRANTS.key(lock.getReadGrants(), session, tag));
+        return view.require(READ_GRANTS, READ_GRANTS.key(lock.getReadGrants(), session, tag));
     }
 
     static @Nullable LockRow withToken(View view, LockRow lock, long token) {
@@ -63,7 +65,8 @@ final class ReadGrants {
     }
 
     static boolean hasAny(View view, LockRow lock, long session) {
-        return lock.getReaders() > 0 && view.get(SESSIONS, SESSIONS.key(lock.getReadGrants(), session)) != null;
+        return lock.getReaders() > 0
+                && view.get(READ_SESSIONS, READ_SESSIONS.key(lock.getReadGrants(), session)) != null;
     }
 
     static List<LockRow> oldest(View view, LockRow lock, int limit) {
@@ -79,7 +82,7 @@ final class ReadGrants {
     }
 
     static List<LockRow> ofSession(View view, LockRow lock, long session, int limit) {
-        return view.scan(GRANTS, GRANTS.key(lock.getReadGrants(), session), limit).stream()
+        return view.scan(READ_GRANTS, READ_GRANTS.key(lock.getReadGrants(), session), limit).stream()
                 .map(View.Row::row)
                 .toList();
     }
@@ -163,7 +166,10 @@ final class ReadGrants {
             context.timers().arm(changed.getLeaseUntil(), object, grant.getToken());
         }
         context.rows()
-                .upsert(GRANTS, GRANTS.key(lock.getReadGrants(), grant.getSession(), grant.getTag()), changed.build());
+                .upsert(
+                        READ_GRANTS,
+                        READ_GRANTS.key(lock.getReadGrants(), grant.getSession(), grant.getTag()),
+                        changed.build());
     }
 
     /**
@@ -216,7 +222,8 @@ final class ReadGrants {
             ObjectId object = new ObjectId(owner.getLock());
             LockRow lock = Objects.requireNonNullElse(
                     LockOwnership.find(context.rows(), object), LockRow.getDefaultInstance());
-            LockRow grant = context.rows().require(GRANTS, GRANTS.key(number, owner.getSession(), owner.getTag()));
+            LockRow grant =
+                    context.rows().require(READ_GRANTS, READ_GRANTS.key(number, owner.getSession(), owner.getTag()));
             removeRows(context, object, lock, number, grant);
         });
     }
@@ -225,7 +232,7 @@ final class ReadGrants {
     private static void removeRows(ApplyContext context, ObjectId object, LockRow lock, long number, LockRow grant) {
         long session = grant.getSession();
         disarm(context, object, grant);
-        context.rows().deleteUnread(GRANTS, GRANTS.key(number, session, grant.getTag()));
+        context.rows().deleteUnread(READ_GRANTS, READ_GRANTS.key(number, session, grant.getTag()));
         count(context, number, session, -1);
         if (lock.getSession() != session && !hasAny(context.rows(), lock, session)) {
             context.sessions().removeHolding(new SessionId(session), object);
@@ -239,15 +246,15 @@ final class ReadGrants {
     }
 
     private static void count(ApplyContext context, long number, long session, int change) {
-        Key key = SESSIONS.key(number, session);
-        ReadSessionRow row = context.rows().get(SESSIONS, key);
+        Key key = READ_SESSIONS.key(number, session);
+        ReadSessionRow row = context.rows().get(READ_SESSIONS, key);
         int grants = (row == null ? 0 : row.getGrants()) + change;
         if (grants == 0) {
-            context.rows().delete(SESSIONS, key);
+            context.rows().delete(READ_SESSIONS, key);
         } else {
             context.rows()
                     .upsert(
-                            SESSIONS,
+                            READ_SESSIONS,
                             key,
                             ReadSessionRow.newBuilder().setGrants(grants).build());
         }

@@ -54,7 +54,7 @@ public final class ReadWriteLockMachine extends TypedMachine<LockRow, LockComman
 
     @Override
     public List<Table<?>> tables() {
-        return List.of(ReadGrants.GRANTS, ReadGrants.SESSIONS);
+        return List.of(ReadGrants.READ_GRANTS, ReadGrants.READ_SESSIONS);
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyLocks {
     /** Keys of lock tables that are in use: {@code object | key -> LockKeyRow}. */
-    public static final Table<LockKeyRow> KEYS =
+    public static final Table<LockKeyRow> LOCK_KEYS =
             new Table<>(84, "LOCK_KEYS", LockKeyRow.parser(), ClusterVersions.LOCK_TABLES);
 
     private KeyLocks() {}
@@ -26,7 +26,7 @@ public final class KeyLocks {
 
     /** Returns the id of the lock of a key; 0 if the key is not in use. */
     public static long idOf(View view, long table, String key) {
-        LockKeyRow row = view.get(KEYS, KEYS.key(table, key));
+        LockKeyRow row = view.get(LOCK_KEYS, LOCK_KEYS.key(table, key));
         return row == null ? 0 : row.getLock();
     }
 

@@ -39,7 +39,7 @@ public final class LockTableGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(LockKeys.LOCK_TABLES, KeyLocks.KEYS);
+        return List.of(LockKeys.LOCK_TABLES, KeyLocks.LOCK_KEYS);
     }
 
     @Override

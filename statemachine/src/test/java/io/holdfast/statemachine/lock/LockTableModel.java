@@ -135,7 +135,7 @@ final class LockTableModel extends ObjectModel {
     public void check(View view, WorldModel world) {
         List<String> right =
                 keys.values().stream().map(key -> key.key + "=" + key.id).toList();
-        List<String> rows = view.scan(KeyLocks.KEYS, KeyLocks.KEYS.key(id), Integer.MAX_VALUE).stream()
+        List<String> rows = view.scan(KeyLocks.LOCK_KEYS, KeyLocks.LOCK_KEYS.key(id), Integer.MAX_VALUE).stream()
                 .map(row -> row.key().text(1) + "=" + row.row().getLock())
                 .toList();
         int counted =
@@ -160,7 +160,7 @@ final class LockTableModel extends ObjectModel {
     @Override
     public void checkGone(View view) {
         boolean isGone = view.get(LockKeys.LOCK_TABLES, LockKeys.LOCK_TABLES.key(id)) == null
-                && view.scan(KeyLocks.KEYS, KeyLocks.KEYS.key(id), 1).isEmpty()
+                && view.scan(KeyLocks.LOCK_KEYS, KeyLocks.LOCK_KEYS.key(id), 1).isEmpty()
                 && locks(view) == 0;
         unless(isGone, Invariant.NOTHING_LEFT, "lock table %s", id);
     }

@@ -181,7 +181,7 @@ class LockTableTest {
         RestoredState.prepare(script.store(), 1_000_000, ClusterVersions.LATEST);
         assertThat(rows(new Rows(script.store())))
                 .containsEntry(LockKeys.LOCK_TABLES.name(), 1)
-                .containsEntry(KeyLocks.KEYS.name(), 0)
+                .containsEntry(KeyLocks.LOCK_KEYS.name(), 0)
                 .containsEntry(Tables.LOCKS.name(), 0)
                 .containsEntry(Tables.TIMERS.name(), 0);
     }

@@ -126,7 +126,7 @@ class ReadWriteLockTest {
         script.tick(9 * Script.SECOND);
         script.finish();
         for (Table<?> table : List.<Table<?>>of(
-                Tables.READ_TOKENS, ReadGrants.GRANTS, ReadGrants.SESSIONS, Tables.HOLDINGS, Tables.TIMERS)) {
+                Tables.READ_TOKENS, ReadGrants.READ_GRANTS, ReadGrants.READ_SESSIONS, Tables.HOLDINGS, Tables.TIMERS)) {
             assertThat(script.view().scan(table, table.key(), 1))
                     .as("%s", table)
                     .isEmpty();

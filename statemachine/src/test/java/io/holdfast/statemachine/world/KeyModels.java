@@ -27,6 +27,9 @@ public final class KeyModels {
 
     /** Returns the revision of the next outcome, which is the id of a key that this outcome grants first. */
     public long nextId() {
+        if (world.reported.step != null) {
+            return world.reported.step.revision();
+        }
         world.serving.catchUp(0);
         var next = world.reported.peek();
         return next == null ? 0 : next.outcome().getDone().getRevision();

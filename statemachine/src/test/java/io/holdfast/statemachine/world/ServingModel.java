@@ -74,7 +74,7 @@ final class ServingModel {
     /** Serves the waiters that the steps of a transaction have left. */
     void afterSteps() {
         for (Long id = afterSteps.pollFirst(); id != null; id = afterSteps.pollFirst()) {
-            ObjectModel object = deleted.getOrDefault(id, world.objects.get(id));
+            ObjectModel object = deleted.getOrDefault(id, world.objectOrKey(id));
             if (object != null) {
                 resume(object);
             }

@@ -22,6 +22,10 @@ final class StepOutcome {
         this.reported = reported;
     }
 
+    long revision() {
+        return reported.getRevision();
+    }
+
     /** Notes the expected reply, and returns its revision. */
     long done(Function<Reply, Reply.Builder> right) {
         reply = right.apply(reported).setRevision(reported.getRevision()).build();
