@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.array.ArraySteps;
 import io.holdfast.client.array.ArrayView;
 import io.holdfast.client.array.SharedArray;
 import io.holdfast.client.value.Typecode;
@@ -67,6 +68,10 @@ final class ArrayOperations {
                     while (cells.hasNext()) {
                         cells.next();
                     }
+                })
+                .with("step", context -> {
+                    ArraySteps<Long> steps = any(context).step();
+                    context.commit(steps.addAndGet(0, 1L), steps.get(1));
                 })
                 .with("inspect", context -> any(context).inspect());
     }

@@ -3,6 +3,7 @@ package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.CachedDict;
+import io.holdfast.client.dict.DictSteps;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.watch.WatchHandle;
 import java.time.Duration;
@@ -105,6 +106,10 @@ final class DictOperations {
                 })
                 .with("clear", context -> context.finish(any(context).clearAsync()))
                 .with("update", context -> context.finish(any(context).updateAsync(some(context))))
+                .with("step", context -> {
+                    DictSteps<String, byte[]> steps = any(context).step();
+                    context.commit(steps.put(key(context), context.blob()).withoutResult(), steps.get(key(context)));
+                })
                 .with("putAll", context -> context.finish(any(context).putAllAsync(some(context))));
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.event.EventSteps;
 import io.holdfast.client.event.SharedEvent;
 import java.util.concurrent.TimeUnit;
 
@@ -31,6 +32,10 @@ final class EventOperations {
                     } else {
                         context.finish(event.awaitAsync(context.patience()));
                     }
+                })
+                .with("step", context -> {
+                    EventSteps steps = any(context).step();
+                    context.commit(steps.set(), steps.clear(), steps.isSet());
                 })
                 .with("inspect", context -> any(context).inspect());
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.latch.LatchSteps;
 import io.holdfast.client.latch.SharedLatch;
 
 /** Latches. */
@@ -24,6 +25,10 @@ final class LatchOperations {
                 .with("getCount", context -> any(context).getCount())
                 .with("getCountStale", context -> any(context).getCountStale())
                 .with("await", context -> any(context).await(context.patience()))
+                .with("step", context -> {
+                    LatchSteps steps = any(context).step();
+                    context.commit(steps.countDown(), steps.getCount());
+                })
                 .with("inspect", context -> any(context).inspect());
     }
 

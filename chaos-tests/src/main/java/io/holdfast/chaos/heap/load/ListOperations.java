@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.list.ListSteps;
 import io.holdfast.client.list.SharedList;
 import java.util.Iterator;
 import java.util.List;
@@ -58,6 +59,10 @@ final class ListOperations {
                         context -> context.finish(growing(context).setSliceAsync(0, 5, 1, context.blobs(MOST_AT_ONCE))))
                 .with("replaceAll", context -> context.finish(small(context).replaceAllAsync(byte[]::clone)))
                 .with("sort", context -> context.finish(any(context).sortAsync(null)))
+                .with("step", context -> {
+                    ListSteps<byte[]> steps = any(context).step();
+                    context.commit(steps.add(context.blob()), steps.pop(0));
+                })
                 .with("reverse", context -> context.finish(any(context).reverseAsync()))
                 .with("repeat", context -> context.finish(small(context).repeatAsync(context.below(MOST_REPEATED))));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.heap.load;
 
+import io.holdfast.client.namespace.NamespaceSteps;
 import io.holdfast.client.namespace.SharedNamespace;
 
 /** Namespaces of up to 30 attributes of any size. */
@@ -38,6 +39,10 @@ final class NamespaceOperations {
                     View view = any(context).as(View.class);
                     view.setCount(7);
                     view.count();
+                })
+                .with("step", context -> {
+                    NamespaceSteps steps = any(context).step();
+                    context.commit(steps.set(attribute(context), context.blob()), steps.get(attribute(context)));
                 })
                 .with("inspect", context -> any(context).inspect());
     }

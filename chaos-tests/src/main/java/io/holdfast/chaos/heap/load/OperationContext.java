@@ -2,6 +2,7 @@
 package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.step.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,6 +120,11 @@ final class OperationContext {
             call.cancel(false);
             throw e;
         }
+    }
+
+    /** Commits the steps as one transaction. */
+    void commit(Step<?>... steps) throws Exception {
+        finish(client.transaction().then(steps).commitAsync());
     }
 
     /** Holds something for a moment. */

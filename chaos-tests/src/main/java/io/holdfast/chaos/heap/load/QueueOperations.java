@@ -6,6 +6,7 @@ import io.holdfast.client.inspect.WaiterList;
 import io.holdfast.client.queue.Delivery;
 import io.holdfast.client.queue.QueueInfo;
 import io.holdfast.client.queue.QueueOptions;
+import io.holdfast.client.queue.QueueSteps;
 import io.holdfast.client.queue.SharedQueue;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -66,6 +67,10 @@ final class QueueOperations {
                     SharedQueue<byte[]> queue = any(context);
                     queue.clear();
                     context.finish(queue.putAllAsync(context.blobs(MOST_AT_ONCE)));
+                })
+                .with("step", context -> {
+                    QueueSteps<byte[]> steps = any(context).step();
+                    context.commit(steps.put(context.blob()), steps.size());
                 })
                 .with("addAll", context -> any(context).addAll(context.blobs(MOST_AT_ONCE)))
                 .with("shutdown", context -> ending(context, false))

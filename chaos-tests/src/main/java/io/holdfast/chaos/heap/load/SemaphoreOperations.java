@@ -2,6 +2,7 @@
 package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.semaphore.SemaphoreOptions;
+import io.holdfast.client.semaphore.SemaphoreSteps;
 import io.holdfast.client.semaphore.SharedSemaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -68,6 +69,10 @@ final class SemaphoreOperations {
         return kind.with("availablePermits", context -> any(context).availablePermits())
                 .with("hasQueuedThreads", context -> any(context).hasQueuedThreads())
                 .with("getQueueLength", context -> any(context).getQueueLength())
+                .with("step", context -> {
+                    SemaphoreSteps steps = any(context).step();
+                    context.commit(steps.acquire(1), steps.release(1));
+                })
                 .with("inspect", context -> any(context).inspect());
     }
 

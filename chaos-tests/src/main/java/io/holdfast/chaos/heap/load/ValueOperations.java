@@ -3,6 +3,7 @@ package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.client.value.ValueSteps;
 import io.holdfast.client.watch.WatchHandle;
 
 /** Values. */
@@ -32,6 +33,10 @@ final class ValueOperations {
                     try (watch) {
                         value.set(3L);
                     }
+                })
+                .with("step", context -> {
+                    ValueSteps<Long> steps = any(context).step();
+                    context.commit(steps.addAndGet(1L), steps.get());
                 })
                 .with("inspect", context -> any(context).inspect());
     }
