@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Test;
 
 /** Promises of a fair {@link ReentrantReadWriteLock}, which its test and that of our lock both run. */
+@SuppressWarnings("LockNotBeforeTry") // the tests release their locks step by step
 abstract class ReadWriteContract {
     abstract ReadWriteLock newLock();
 

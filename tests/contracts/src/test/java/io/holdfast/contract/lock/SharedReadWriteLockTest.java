@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the contract of the JDK with our lock, and its additions. */
+@SuppressWarnings("LockNotBeforeTry") // the tests release their locks step by step
 class SharedReadWriteLockTest extends ReadWriteContract {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
