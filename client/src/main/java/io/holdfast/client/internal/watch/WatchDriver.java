@@ -47,6 +47,7 @@ final class WatchDriver implements WatchCall.Events {
     private int callTicks;
     private int pauseTicks;
     private int silences;
+    private boolean hasWarned;
 
     /** Index of the current route, and the number of routes before it whose nodes had too many watches. */
     private int attempt;
@@ -156,6 +157,7 @@ final class WatchDriver implements WatchCall.Events {
         watches.post(() -> {
             if (from == call) {
                 LOG.debug("call of a watch ended route={} watch={} status={}", from.link.route, spec, status);
+                warnOfLimit(from, status);
                 leave(true);
                 if (callTicks > GOOD_CALL_TICKS && attempt == 0 && from.hasAnswered()) {
                     begin();
@@ -164,6 +166,18 @@ final class WatchDriver implements WatchCall.Events {
                 }
             }
         });
+    }
+
+    /** A limit of connections or logins may pass, so the watch waits. Without a warning, nothing would name it. */
+    private void warnOfLimit(WatchCall from, Status status) {
+        if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED && !hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "watch refused; trying again route={} watch={} reason={}",
+                    from.link.route,
+                    spec,
+                    status.getDescription());
+        }
     }
 
     @Override
