@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.holdfast.client.dict.CacheOptions;
 import io.holdfast.client.dict.CachedDict;
+import io.holdfast.client.dict.EntryChange;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.ServerFaultException;
+import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.watch.ChangeBatch;
 import io.holdfast.client.watch.Watch;
 import io.holdfast.client.watch.WatchHandle;
@@ -19,10 +22,12 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.EventBatch;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.WatchEvent;
 import io.holdfast.protocol.v1.WatchResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -102,6 +107,79 @@ class WatchTest {
         cluster.await(() -> List.copyOf(cluster.received).stream().anyMatch(Command::hasSubscribe));
         call.out().onNext(events(1001));
         assertThat(watch.take().revision()).isEqualTo(1001);
+    }
+
+    @Test
+    void baselineAndCache_ofAGuardedView_outliveTheSessionOfItsLock() throws Exception {
+        SharedDict<String, Long> guarded = client.dict("d", String.class, Long.class)
+                .guardedBy(client.lock("lock").acquire());
+        guarded.put("k", 1L);
+        cluster.expireSessions();
+        assertThatThrownBy(() -> guarded.put("k", 2L)).isInstanceOf(SessionLostException.class);
+
+        assertThat(guarded.baseline().state()).containsOnlyKeys("k");
+        assertThat(guarded.cached().get("k")).isEqualTo(1L);
+    }
+
+    @Test
+    void slowConsumer_stopsItsCall_andThenGetsEveryBatch() throws Exception {
+        Watch<Object, Object> watch = client.changes("a").watch();
+        var out = (ServerCallStreamObserver<WatchResponse>)
+                cluster.watchCalls.take().out();
+        for (long revision = 1001; revision <= 1020; revision++) {
+            WatchResponse.Builder large = events(revision).toBuilder();
+            large.getBatchesBuilder(0).getEventsBuilder(0).setName("n".repeat(100_000));
+            out.onNext(large.build());
+        }
+        assertThat(watch.take().revision()).isEqualTo(1001);
+        client.changes("b").watch();
+        assertThat(cluster.watchCalls.take().start().getFeed().getName()).isEqualTo("b");
+        assertThat(out.isReady()).as("the node may send more").isFalse();
+
+        for (long revision = 1002; revision <= 1020; revision++) {
+            assertThat(watch.take().revision()).isEqualTo(revision);
+        }
+    }
+
+    @Test
+    void slowCacheListener_delaysNoRead_andGetsTheLastValue() throws Exception {
+        CachedDict<String, String> cache =
+                client.dict("d", String.class, String.class).cached();
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        BlockingQueue<EntryChange<String, String>> seen = new LinkedBlockingQueue<>();
+        cache.addListener(change -> {
+            release.join();
+            seen.add(change);
+        });
+        FakeWatches.Call call = cluster.watchCalls.take();
+        String padding = "x".repeat(500_000);
+        try {
+            for (long revision = 1001; revision <= 1012; revision++) {
+                WatchResponse.Builder put = events(revision).toBuilder();
+                put.getBatchesBuilder(0)
+                        .getEventsBuilder(0)
+                        .getPutBuilder()
+                        .setKey(Value.newBuilder().setText("k"))
+                        .setValue(Value.newBuilder().setText(revision + padding));
+                call.out().onNext(put.build());
+            }
+            while (cache.revision() < 1012 && !Thread.currentThread().isInterrupted()) {
+                Thread.yield();
+            }
+            assertThat(cache.get("k")).startsWith("1012");
+        } finally {
+            release.complete(null);
+        }
+
+        String last = null;
+        EntryChange<String, String> change;
+        do {
+            change = seen.take();
+            assertThat(Objects.equals(change.oldValue(), last)).as("no gap").isTrue();
+            last = change.newValue();
+        } while (change.revision() < 1012);
+        assertThat(change.cause()).isEqualTo(EntryChange.Cause.RELOADED);
+        assertThat(last).startsWith("1012");
     }
 
     @Test

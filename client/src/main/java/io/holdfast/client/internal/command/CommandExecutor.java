@@ -90,6 +90,11 @@ public final class CommandExecutor {
         return new CommandExecutor(context, guards, session);
     }
 
+    /** Returns an executor without guards for any session, for reads that are repeated after a lost session. */
+    public CommandExecutor unbound() {
+        return new CommandExecutor(context, List.of(), null);
+    }
+
     /** Returns the only session of this executor; null if it uses any. */
     public @Nullable Session boundSession() {
         return bound;

@@ -44,7 +44,7 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
 
     /** Reads all entries with their revision, from which a watch can continue. */
     <R> Baseline<R> baseline(Function<Iterator<MapEntry>, R> reader) {
-        PagedReads reads = executor.reads();
+        PagedReads reads = executor.unbound().reads();
         return Watches.of(executor)
                 .subscriptions()
                 .baseline(

@@ -128,6 +128,7 @@ final class RemoteCachedDict<K, V> extends AbstractMap<K, V> implements CachedDi
         state.requireRunning();
         long begun = System.nanoTime();
         long revision = dict.executor()
+                .unbound()
                 .query(Subscriptions.withRevision(dict.requests().size()))
                 .revision();
         boolean unused = state.readAfter(revision, entries -> true);

@@ -43,7 +43,8 @@ public record RemoteChanges<K, V>(
      * @param query is called for each attempt
      */
     public <T> Baseline<T> baseline(Supplier<TypedQuery<T>> query) {
-        return watches().subscriptions().baseline(spec, () -> executor.query(Subscriptions.withRevision(query.get())));
+        CommandExecutor reader = executor.unbound();
+        return watches().subscriptions().baseline(spec, () -> reader.query(Subscriptions.withRevision(query.get())));
     }
 
     @Override

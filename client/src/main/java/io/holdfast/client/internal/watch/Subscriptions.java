@@ -37,7 +37,7 @@ public final class Subscriptions {
     /**
      * Subscribes and then reads, so that the cluster has all changes after the read.
      *
-     * @param read is called again if the session is lost
+     * @param read is called again if the session is lost, so it must not be bound to a session
      */
     public <T> Baseline<T> baseline(WatchSpec spec, Supplier<Baseline<T>> read) {
         return inAnySession(() -> {
