@@ -151,6 +151,12 @@ class WatchTest {
             release.join();
             seen.add(change);
         });
+        CountDownLatch arrived = new CountDownLatch(1);
+        cache.addListener(change -> {
+            if (change.revision() == 1012) {
+                arrived.countDown();
+            }
+        });
         FakeWatches.Call call = cluster.watchCalls.take();
         String padding = "x".repeat(500_000);
         try {
@@ -163,9 +169,7 @@ class WatchTest {
                         .setValue(Value.newBuilder().setText(revision + padding));
                 call.out().onNext(put.build());
             }
-            while (cache.revision() < 1012 && !Thread.currentThread().isInterrupted()) {
-                Thread.yield();
-            }
+            arrived.await();
             assertThat(cache.get("k")).startsWith("1012");
         } finally {
             release.complete(null);
