@@ -30,7 +30,7 @@ final class TransactionCalls {
     /** Returns whether a command may be a step. A kind offers steps with a case here. */
     private static boolean isStep(Command command) {
         return switch (command.getOperationCase()) {
-            case DICT, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH -> true;
+            case DICT, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH, RATE_LIMITER -> true;
             case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
             case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
             default -> false;

@@ -156,7 +156,7 @@ public final class Transactions {
         if (outcome instanceof Refused) {
             return outcome;
         }
-        if (!(outcome instanceof Done done) || done.reply().hasTimedOut()) {
+        if (!(outcome instanceof Done done) || done.reply().hasTimedOut() || isDelayed(done.reply())) {
             return CommandOutcome.refused(
                     RefusalCode.WOULD_WAIT, "It cannot take effect at once. Try again later, or send it alone.");
         }
@@ -167,6 +167,11 @@ public final class Transactions {
         }
         result.setReply(done.reply().setRevision(revision));
         return null;
+    }
+
+    /** Returns whether permits of a rate limiter are not usable now, which is when the other steps take effect. */
+    private static boolean isDelayed(Reply.Builder reply) {
+        return reply.getRateLimiter().getDelayNanos() > 0;
     }
 
     /** Serves each object even if no work is left, because a machine may decide waits before it completes them. */

@@ -106,6 +106,8 @@ public final class DictGenerator implements KindGenerator {
         }
         rare.done(dict + " remove { key { text: 'b' } if_bound { tag: 1 } } }");
         rare.done(dict + " pop_item { first: true } }");
+        rare.done(dict + " update { entries { key { text: 'd' } value { integer: 1 } } ttl_nanos: 9 } }");
+        rare.done(dict + " clear {} }");
     }
 
     private static boolean writes(DictCommand command) {

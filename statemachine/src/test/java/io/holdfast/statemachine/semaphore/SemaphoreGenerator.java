@@ -104,5 +104,6 @@ public final class SemaphoreGenerator implements KindGenerator {
     public void appendRare(RareOperations rare) {
         long semaphore = rare.open("rare/semaphore", "semaphore { permits: 1 bounded: true }");
         rare.done("semaphore { object: " + semaphore + " acquire { permits: 1 owner_tag: 1 } }");
+        rare.done("semaphore { object: " + semaphore + " release { permits: 1 } }");
     }
 }

@@ -41,6 +41,11 @@ final class OutcomeCheck {
 
     /** Expects a reply, which may depend on the reply of the kernel, and returns its revision. */
     long done(Invariant invariant, long session, long sequence, Function<Reply, Reply.Builder> right) {
+        boolean isOfStep = session == world.session && (sequence == 0 || sequence == world.sequence);
+        if (step != null && !isOfStep) {
+            // A step that deletes an election ends the leader's wait. No later step can see that.
+            return step.isUndone ? 0 : expectDone(invariant, session, sequence, right);
+        }
         lastRevision = step != null ? step.done(right) : expectDone(invariant, session, sequence, right);
         return lastRevision;
     }

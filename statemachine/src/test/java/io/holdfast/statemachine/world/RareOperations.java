@@ -86,6 +86,7 @@ public final class RareOperations {
     }
 
     private void lockAndCondition() {
+        open("rare/unowned", "lock { ownership: OWNERSHIP_NONE }");
         long lock = open("rare/rlock", "rlock { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_WAIT }");
         String owner = " owner_tag: 1 token: " + token(done("lock { object: " + lock + " acquire { owner_tag: 1 } }"));
         String condition = "condition { object: " + open("rare/condition", "condition { lock: " + lock + " }");
@@ -133,6 +134,9 @@ public final class RareOperations {
         done(list + " arrange { order: [2, 0, 1] } }");
         done(list + " keep { kept: '\\007' } }");
         done(list + " set { index: 1 value { integer: 3 } expected { integer: 3 } } }");
+        done(list + " set_slice { slice { start: 1 stop: 2 } values { integer: 3 } } }");
+        done(list + " insert { index: 1 exact: true values { integer: 4 } } }");
+        done(list + " delete_slice { slice { start: 1 stop: 2 } } }");
         done(list + " repeat { times: " + Limits.LIST_PIECE / 2 + " } }");
         done(list + " sort { descending: true } }");
         done(list + " reverse {} }");
@@ -171,7 +175,7 @@ public final class RareOperations {
         long token = log.request(
                 0,
                 "access { add_token { user: 'ann' ttl_millis: 1000 description: 'job' digest: 'd' now_millis: 1 } }");
-        long lock = open("rare/lock", "lock { lock_delay_nanos: 1 }");
+        long lock = open("rare/lock", "lock { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_REFUSE }");
         log.request(0, "access { enable: true }"); // ends the waits of the world, whose sessions have no user
         share(log.open(ann));
         loseRight(root, log.open(ann), lock);

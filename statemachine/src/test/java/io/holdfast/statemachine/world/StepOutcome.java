@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class StepOutcome {
     private final Reply reported;
 
+    /** True if the kernel has refused the transaction. */
+    final boolean isUndone;
+
     /** Both are null if the step waits. */
     @Nullable
     Reply reply;
@@ -18,8 +21,9 @@ final class StepOutcome {
     RefusalCode refusal;
 
     /** @param reported the reply of the kernel, or one that has only the revision of the step */
-    StepOutcome(Reply reported) {
+    StepOutcome(Reply reported, boolean isUndone) {
         this.reported = reported;
+        this.isUndone = isUndone;
     }
 
     long revision() {
@@ -38,7 +42,7 @@ final class StepOutcome {
         if (refusal != null) {
             return refusal;
         }
-        if (reply == null || reply.hasTimedOut()) {
+        if (reply == null || reply.hasTimedOut() || reply.getRateLimiter().getDelayNanos() > 0) {
             return RefusalCode.WOULD_WAIT;
         }
         return reply.hasReturnable() ? RefusalCode.INVALID_ARGUMENT : null;

@@ -55,6 +55,7 @@ final class TransactionModel {
                 || command.hasSemaphore()
                 || command.hasEvent()
                 || command.hasLatch()
+                || command.hasRateLimiter()
                 || (command.hasQueue() && !command.getQueue().hasGet())
                 || (command.hasLock() && !command.getLock().hasForceRelease());
     }
@@ -133,8 +134,9 @@ final class TransactionModel {
             if (isLongList(step) && isWaitAt(outcome, first + i)) {
                 return new Failure(RefusalCode.WOULD_WAIT, first + i);
             }
-            RefusalCode refusal =
-                    step.hasQuery() ? read(step.getQuery(), result) : write(step.getCommand(), result, ++revision);
+            RefusalCode refusal = step.hasQuery()
+                    ? read(step.getQuery(), result)
+                    : write(step.getCommand(), result, ++revision, !outcome.hasDone());
             if (refusal != null) {
                 return new Failure(refusal, first + i);
             }
@@ -152,10 +154,10 @@ final class TransactionModel {
                 && outcome.getRefused().getStep() == step;
     }
 
-    private @Nullable RefusalCode write(Command command, @Nullable StepResult result, long revision) {
+    private @Nullable RefusalCode write(Command command, @Nullable StepResult result, long revision, boolean isUndone) {
         Reply reported = result == null ? Reply.getDefaultInstance() : result.getReply();
         StepOutcome expected =
-                new StepOutcome(reported.toBuilder().setRevision(revision).build());
+                new StepOutcome(reported.toBuilder().setRevision(revision).build(), isUndone);
         world.reported.step = expected;
         try {
             commands.accept(command);
