@@ -70,19 +70,22 @@ final class ReadGrants {
     }
 
     static List<LockRow> oldest(View view, LockRow lock, int limit) {
-        return lock.getReaders() == 0
-                ? List.of()
-                : view.scan(Tables.READ_TOKENS, Tables.READ_TOKENS.key(lock.getReadGrants()), limit).stream()
-                        .map(owner -> require(
-                                view,
-                                lock,
-                                owner.row().getSession(),
-                                owner.row().getTag()))
-                        .toList();
+        if (lock.getReaders() == 0) {
+            return List.of();
+        }
+        Key from = Tables.READ_TOKENS.key(lock.getReadGrants(), lock.getReadersFrom());
+        Key to = Tables.READ_TOKENS.key(lock.getReadGrants()).afterPrefix();
+        return view.scan(Tables.READ_TOKENS, from, to, limit).stream()
+                .map(owner -> require(
+                        view, lock, owner.row().getSession(), owner.row().getTag()))
+                .toList();
     }
 
-    static List<LockRow> ofSession(View view, LockRow lock, long session, int limit) {
-        return view.scan(READ_GRANTS, READ_GRANTS.key(lock.getReadGrants(), session), limit).stream()
+    /** Returns grants of the session from that tag on. The tag lets a scan skip the tombstones of removed grants. */
+    static List<LockRow> ofSession(View view, LockRow lock, long session, long fromTag, int limit) {
+        Key from = READ_GRANTS.key(lock.getReadGrants(), session, fromTag);
+        Key to = READ_GRANTS.key(lock.getReadGrants(), session).afterPrefix();
+        return view.scan(READ_GRANTS, from, to, limit).stream()
                 .map(View.Row::row)
                 .toList();
     }
@@ -154,7 +157,10 @@ final class ReadGrants {
                                 .setToken(token)
                                 .setSession(session)
                                 .setShared(true));
-        return lock.toBuilder().setReaders(lock.getReaders() + 1).build();
+        return lock.toBuilder()
+                .setReaders(lock.getReaders() + 1)
+                .setReadersFrom(lock.getReaders() == 0 ? token : lock.getReadersFrom())
+                .build();
     }
 
     /** Writes a grant, with a lease that begins now, or with its previous one if {@code lease} is 0. */

@@ -144,8 +144,10 @@ public final class ReadWriteLockMachine extends TypedMachine<LockRow, LockComman
         LockRow lock = require(context.rows(), object);
         boolean isReader = ReadGrants.hasAny(context.rows(), lock, session.value());
         boolean isLeft = isReader;
+        long lastTag = 0;
         while (isLeft) {
-            for (LockRow grant : ReadGrants.ofSession(context.rows(), lock, session.value(), CHUNK_GRANTS)) {
+            for (LockRow grant : ReadGrants.ofSession(context.rows(), lock, session.value(), lastTag, CHUNK_GRANTS)) {
+                lastTag = grant.getTag();
                 lock = ReadGrants.remove(context, object, lock, grant, expired);
             }
             write(context, object, lock);

@@ -134,6 +134,23 @@ class ReadWriteLockTest {
     }
 
     @Test
+    void scanOfReaders_beginsAfterThoseOfEarlierRounds() {
+        play("""
+                a open L read_write_lock | a created
+                a read.acquire L         | a granted #1
+                a read.release L         | a ok
+                b read.acquire L         | b granted #2
+                c read.acquire L         | c granted #3
+                """);
+
+        assertThat(LockOwnership.require(script.view(), script.object("L")).getReadersFrom())
+                .isEqualTo(script.token("#2"));
+        assertThat(script.inspect(script.object("L")).getReadWriteLock().getReadersList())
+                .extracting(reader -> reader.getToken())
+                .containsExactly(script.token("#2"), script.token("#3"));
+    }
+
+    @Test
     void readerAboveTheLimit_isRefused() {
         play("""
                 a open L read_write_lock | a created
