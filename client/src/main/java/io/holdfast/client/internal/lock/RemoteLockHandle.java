@@ -93,30 +93,32 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
 
     @Override
     public void extendLease(Duration lease) {
+        long token = token();
         TypedCommand<@Nullable Void> extension = extension(HoldLease.nanos(lease));
         try {
             requests.executorFor(holding).execute(extension);
         } catch (RuntimeException e) {
-            throw notExtended(e);
+            throw notExtended(token, e);
         }
     }
 
     @Override
     public CompletableFuture<@Nullable Void> extendLeaseAsync(Duration lease) {
+        long token = token();
         TypedCommand<@Nullable Void> extension;
         try {
             extension = extension(HoldLease.nanos(lease));
         } catch (IllegalMonitorStateException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return requests.executorFor(holding).executeAsync(extension).handle((nothing, error) -> extended(error));
+        return requests.executorFor(holding).executeAsync(extension).handle((nothing, error) -> extended(token, error));
     }
 
-    private @Nullable Void extended(@Nullable Throwable error) {
+    private @Nullable Void extended(long token, @Nullable Throwable error) {
         if (error == null) {
             return null;
         }
-        throw error instanceof RuntimeException e ? notExtended(e) : new CompletionException(error);
+        throw error instanceof RuntimeException e ? notExtended(token, e) : new CompletionException(error);
     }
 
     private TypedCommand<@Nullable Void> extension(long nanos) {
@@ -130,7 +132,10 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
         return requests.extension(holding, nanos);
     }
 
-    private RuntimeException notExtended(RuntimeException e) {
+    private RuntimeException notExtended(long token, RuntimeException e) {
+        if (e instanceof IllegalMonitorStateException && !holding.isWaiting()) {
+            holding.lose(token, cause(e)); // after a forced release, no lease tells that the hold has ended
+        }
         boolean isLost =
                 e instanceof IllegalMonitorStateException || (e instanceof SessionLostException && holding.isOwned());
         return isLost ? lost(cause(e)) : e;

@@ -79,6 +79,18 @@ class LeasedHoldTest {
     }
 
     @Test
+    void refusedExtension_endsTheHold() throws Exception {
+        LockHandle held = lock.withLease(LONG).acquire();
+        ofOther.forceRelease();
+
+        assertThatThrownBy(() -> held.extendLease(LONG)).isInstanceOf(LeaseLostException.class);
+
+        assertThat(held.isHeld()).isFalse();
+        assertThat(lock.isHeldByCurrentThread()).isFalse();
+        assertThatThrownBy(lock::unlock).isInstanceOf(LeaseLostException.class);
+    }
+
+    @Test
     void wrongUse_isRefused() {
         assertThatThrownBy(() -> lock.withLease(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> lock.extendLease(LONG)).isInstanceOf(IllegalMonitorStateException.class);
