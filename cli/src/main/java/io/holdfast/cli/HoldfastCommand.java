@@ -30,6 +30,7 @@ import io.holdfast.cli.object.RegisterCommand;
 import io.holdfast.cli.object.ReleaseCommand;
 import io.holdfast.cli.object.SetCommand;
 import io.holdfast.cli.object.TtlCommand;
+import io.holdfast.cli.object.TxnCommand;
 import io.holdfast.cli.object.WatchCommand;
 import io.holdfast.cli.security.AuthCommand;
 import io.holdfast.cli.security.GrantCommand;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Model.CommandSpec;
             "1:the operation failed",
             "2:nothing was started: wrong usage or configuration, port in use, unusable data folder",
             "3:the node ran out of heap",
+            "4:a condition of the transaction was false",
             "70:the node has stopped itself; the last line of its log has the reason",
             "75:the timeout has passed, or the queue is empty",
             "76:the lock may have been lost while its command ran",
@@ -97,6 +99,7 @@ import picocli.CommandLine.Model.CommandSpec;
             GetCommand.class,
             SetCommand.class,
             DeleteCommand.class,
+            TxnCommand.class,
             RegisterCommand.class,
             TtlCommand.class,
             LockCommand.class,

@@ -11,6 +11,9 @@ public final class ExitCode {
     /** Wrong usage or configuration, a port in use, or an unusable data folder. No node was started. */
     public static final int UNUSABLE = 2;
 
+    /** A condition of a transaction was false. */
+    public static final int CONDITION_FALSE = 4;
+
     /** A wait has ended without success, and had no effect. */
     public static final int TIMED_OUT = 75;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
-import io.holdfast.cli.common.ClusterSubcommand;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
@@ -9,7 +8,6 @@ import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.election.ElectionInfo;
 import io.holdfast.client.election.ElectionOptions;
 import io.holdfast.client.election.SharedElection;
-import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.NoSuchObjectException;
 import io.holdfast.client.errors.ObjectMismatchException;
 import io.holdfast.client.inspect.ObjectInfo;
@@ -25,38 +23,17 @@ import io.holdfast.server.remote.CommandFailedException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/** Command that uses one named object in a session of its own. */
-abstract class ObjectSubcommand extends ClusterSubcommand {
+/** Command that uses one named object. */
+abstract class ObjectSubcommand extends SessionSubcommand {
     /** Timeout of a wait for which the user has named none. */
     static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the object.")
     String name = "";
-
-    /** Runs the command, and returns its exit code. */
-    abstract int run(HoldfastClient client) throws InterruptedException;
-
-    @Override
-    public Integer call() throws InterruptedException {
-        try (HoldfastClient client = client().clientName(spec.qualifiedName())
-                .connectTimeout(PATIENCE)
-                .connect()) {
-            return run(client);
-        } catch (ClusterUnavailableException e) {
-            throw new CommandFailedException(e.getMessage() + " 'holdfast up' starts a cluster on this machine.", e);
-        } catch (IllegalArgumentException
-                | IndexOutOfBoundsException
-                | NoSuchElementException
-                | ArithmeticException e) {
-            // The client reports arguments that do not fit an object with the exceptions of the JDK.
-            throw new CommandFailedException(String.valueOf(e.getMessage()), e);
-        }
-    }
 
     /** Returns the state of the object; empty if no object has the name. */
     final Optional<ObjectInfo> find(HoldfastClient client) {
@@ -82,12 +59,16 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
 
     /** Opens a dict, whether it is sorted or not. A new one is not sorted. */
     final SharedDict<String, Object> dict(HoldfastClient client) {
+        return dict(client, name);
+    }
+
+    static SharedDict<String, Object> dict(HoldfastClient client, String name) {
         try {
             return client.dict(name);
         } catch (ObjectMismatchException e) {
             ObjectInfo found = client.inspect(name);
             if (found.object().kind() != ObjectKind.DICT) {
-                throw wrongKind(found, "a dict");
+                throw wrongKind(name, found, "a dict");
             }
             return client.sortedDict(name);
         }
@@ -119,6 +100,10 @@ abstract class ObjectSubcommand extends ClusterSubcommand {
     }
 
     final CommandFailedException wrongKind(ObjectInfo found, String needed) {
+        return wrongKind(name, found, needed);
+    }
+
+    static CommandFailedException wrongKind(String name, ObjectInfo found, String needed) {
         return new CommandFailedException("'" + name + "' has the kind "
                 + found.object().kind().name().toLowerCase(Locale.ROOT) + ", but this command needs " + needed);
     }

@@ -147,6 +147,34 @@ class ObjectCommandsTest {
     }
 
     @Test
+    void txn_runsOneBranch_wholeOrNotAtAll() {
+        client.sortedDict("x/seats");
+        client.value("x/sold", Typecode.INT8, 0L);
+        client.value("x/price", Typecode.FLOAT64, 1.5);
+        client.queue("x/mail", String.class, QueueOptions.DEFAULT.maxsize(1));
+        play("""
+                txn if x/seats if absent then set x/seats if else then add x/sold 1 then put x/mail a | 0
+                txn if x/seats if absent then add x/sold 1 else get x/seats if       | 4 "else"
+                txn then add x/sold 1 then put x/mail b                              | 75 holdfast: Step 2
+                txn then delete x/seats if then add x/sold 300                       | 1 holdfast:
+                txn if x/sold eq 1 if x/mail ge 1 if x/seats if present then get x/mail | 0 1
+                txn if x/sold le 1 if x/sold ne 2 if x/price gt 1.25 then get x/price   | 0 1.5
+                txn if x/sold lt 1                                                   | 4
+                txn if x/sold gt 1                                                   | 4
+                txn if x/seats if lt 5 --json                                        | 1 holdfast: Condition 1
+                txn then set x/seats n 4 then set x/sold -7 --json                   | 0
+                txn if x/seats n lt 5 then delete x/seats n then get x/seats n --json | 0 null
+                txn then add x/sold 1 then put x/seats a   | 1 holdfast: 'x/seats' has the kind dict
+                txn then add x/sold 1 then put x/none a    | 1 holdfast: No object has the name
+                txn then add x/sold 1 then set x/seats a   | 2 holdfast: the last clause is incomplete; add a VALUE
+                txn then add x/sold 1 add x/sold 1         | 2 holdfast: 'add' is not one of if, then, else
+                """);
+        assertThat(run("txn then get x/sold then get x/seats if -o json"))
+                .startsWith("0 {\"succeeded\":true,")
+                .endsWith("\"values\":[-7,\"else\"]}");
+    }
+
+    @Test
     void existingObjects_keepTheirKindsAndParameters() {
         client.value("k/byte", Typecode.INT8, 1L);
         client.array("k/array", Typecode.FLOAT64, List.of(1.0, 2.0));

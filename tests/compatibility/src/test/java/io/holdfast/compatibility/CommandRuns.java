@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.cli.common.CommandGroup;
+import io.holdfast.server.node.Polling;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +21,9 @@ import picocli.CommandLine;
 
 /** Runs commands in this JVM, and collects their exit codes and the fields of their JSON output. */
 final class CommandRuns {
-    /** Commands that need no successful run: two print no result, and the training of an archive takes too long. */
-    private static final Set<String> LEFT_OUT = Set.of("holdfast node", "holdfast lock", "holdfast prepare");
+    /** Commands that need no successful run: four print no result, and training an archive takes too long. */
+    private static final Set<String> LEFT_OUT =
+            Set.of("holdfast node", "holdfast lock", "holdfast elect", "holdfast register", "holdfast prepare");
 
     private final CommandLine commands = HoldfastCommand.commandLine();
     private final Facts facts = new Facts();
@@ -53,6 +56,16 @@ final class CommandRuns {
         }
         facts.add("holdfast " + line, "ends with " + code);
         return JsonFields.describe("holdfast " + line, out.toString(), facts);
+    }
+
+    /** Repeats a command until it succeeds, and records nothing. */
+    void await(String line) {
+        String[] arguments = Stream.of(line.split(" ")).map(variables).toArray(String[]::new);
+        StringWriter output = new StringWriter();
+        commands.setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
+        assertThat(Polling.within(Duration.ofMinutes(1), 100, () -> commands.execute(arguments) == 0))
+                .as("success of 'holdfast %s', which reports: %s", line, output)
+                .isTrue();
     }
 
     /** Returns the facts, after checking that each command has run. */

@@ -88,6 +88,7 @@ final class Scenario {
         variables.put("http", one.members().get(0).http());
         commands.run("tls init -c {folder}/two.yaml");
         nodes.start(one.forNode("n1"));
+        commands.await("status"); // `up` would start a node again whose first answer is late
         commands.run("up");
         objects();
         try (HoldfastClient client = connect(metrics.observe(HoldfastClient.builder()), one)) {
@@ -131,15 +132,26 @@ final class Scenario {
         commands.run("inspect jobs");
         commands.run("queue get jobs");
         commands.run("queue peek jobs", 75);
-        commands.run("queue put jobs item --delay 1h");
+        variables.put(
+                "ticket",
+                commands.run("queue put jobs item --delay 1h").path("ticket").asText());
+        commands.run("queue cancel jobs {ticket}");
         commands.run("queue cancel jobs 0", 1);
         commands.run("set routes a/1 x --sorted");
         commands.run("get routes --prefix a/");
         commands.run("register services web here -- {folder}/no-such-program", 127);
         commands.run("ls");
         commands.run("lock door -- {folder}/no-such-program", 127);
+        commands.run("lock doors --lock-key a --lease 1m -- {folder}/no-such-program", 127);
+        commands.run("inspect doors --lock-key a");
+        commands.run("release doors --lock-key a --force");
+        commands.run("lock catalog --read -- {folder}/no-such-program", 127);
         commands.run("elect chair -- {folder}/no-such-program", 127);
         commands.run("ttl settings 1h");
+        commands.run("ttl settings");
+        commands.run("ttl settings --remove");
+        commands.run("txn if counter eq 1 then set settings size 2 then put jobs item then get counter");
+        commands.run("txn if settings size absent then add counter 1 else get settings size", 4);
     }
 
     private void locks(HoldfastClient client) throws Exception {
@@ -148,6 +160,9 @@ final class Scenario {
         variables.put("token", held.token());
         commands.run("lock door --timeout 0s -- {folder}/no-such-program", 75);
         commands.run("inspect door");
+        variables.put("revision", client.baseline("colors").revision());
+        client.dict("colors").put("sky", "blue");
+        commands.run("watch colors --prefix sky --count 1 --after {revision}");
         String all = http.call("GET /api/v1/objects");
         assertThat(all).contains("counter");
         assertThat(http.call("GET /api/v1/objects?prefix=door")).doesNotContain("counter");
