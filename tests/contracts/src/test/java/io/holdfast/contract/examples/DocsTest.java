@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that each kind of object has a page in {@code docs/objects}, whose example runs in a contract test. */
 class DocsTest {
@@ -62,6 +63,7 @@ class DocsTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
+    @ValueSource(strings = "transaction")
     void example_isTheOneThatRuns(String kind) throws IOException {
         Path page = ROOT.resolve("docs/objects/" + kind + ".md");
         String shown = between(Files.readAllLines(page), "```java", "```");

@@ -20,6 +20,9 @@ import io.holdfast.client.queue.Delivery;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.semaphore.SharedSemaphore;
+import io.holdfast.client.step.Read;
+import io.holdfast.client.step.Step;
+import io.holdfast.client.transaction.TransactionResult;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.OtherThread;
@@ -64,6 +67,25 @@ class ObjectExamplesTest {
         }
         // end
         assertThat(ledger.get("alice")).isEqualTo(7L);
+    }
+
+    @Test
+    void transaction() {
+        // example: transaction
+        SharedDict<String, String> seats = client.dict("example/seats", String.class, String.class);
+        SharedValue<Long> sold = client.value("example/sold", Typecode.INT64, 0L);
+
+        Step<Long> ticket = sold.step().addAndGet(1L);
+        Read<String> owner = seats.step().get("12A");
+        TransactionResult result = client.transaction()
+                .when(owner.isAbsent())
+                .then(seats.step().put("12A", "Ada"), ticket)
+                .otherwise(owner)
+                .commit();
+        String answer = result.succeeded() ? "ticket " + result.get(ticket) : "taken by " + result.get(owner);
+        // end
+        assertThat(answer).isEqualTo("ticket 1");
+        assertThat(seats.get("12A")).isEqualTo("Ada");
     }
 
     @Test
