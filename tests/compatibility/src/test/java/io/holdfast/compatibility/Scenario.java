@@ -160,7 +160,7 @@ final class Scenario {
         variables.put("token", held.token());
         commands.run("lock door --timeout 0s -- {folder}/no-such-program", 75);
         commands.run("inspect door");
-        variables.put("revision", client.baseline("colors").revision());
+        variables.put("revision", client.dict("colors").baseline().revision());
         client.dict("colors").put("sky", "blue");
         commands.run("watch colors --prefix sky --count 1 --after {revision}");
         String all = http.call("GET /api/v1/objects");
