@@ -14,6 +14,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.lock.SeveralLocks;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.session.SessionKeeper;
@@ -28,6 +29,8 @@ import io.holdfast.client.internal.watch.RemoteChanges;
 import io.holdfast.client.internal.watch.Subscriptions;
 import io.holdfast.client.internal.watch.WatchSpec;
 import io.holdfast.client.internal.watch.Watches;
+import io.holdfast.client.lock.LockGroup;
+import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.transaction.Attempt;
 import io.holdfast.client.transaction.Transaction;
@@ -39,6 +42,7 @@ import io.holdfast.protocol.v1.ExpireObject;
 import io.holdfast.protocol.v1.Inspection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -406,6 +410,50 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
     /** Runs {@link #transact(Function)} on the callback executor, where it occupies a thread until it returns. */
     public <T extends @Nullable Object> CompletableFuture<T> transactAsync(Function<? super Attempt, T> function) {
         return executor.callbacks().supplyAsync(() -> transact(function));
+    }
+
+    // ---- several locks ------------------------------------------------------------------------------
+
+    /**
+     * Acquires all locks, each with the owner and the lease of its view. Waits for one after the other, without a time
+     * limit, in an order that is the same in all clients. So such calls do not deadlock each other, unless a caller
+     * holds a lock already. A lock that occurs twice is acquired once. After an exception, the call holds no lock.
+     * Throws the exceptions of {@link SharedMutex#acquire()}.
+     *
+     * @throws IllegalArgumentException if another client has opened a lock
+     * @throws io.holdfast.client.errors.LeaseLostException if a lease has ended during the wait for a later lock
+     */
+    public LockGroup lockAll(Collection<? extends SharedMutex> locks) throws InterruptedException {
+        return new SeveralLocks(executor, locks).lock();
+    }
+
+    /**
+     * Acquires the locks like {@link #lockAll}, for the owner that calls this method, without blocking. If the future
+     * is cancelled, or ends by {@link CompletableFuture#orTimeout}, the client releases them in the background.
+     */
+    public CompletableFuture<LockGroup> lockAllAsync(Collection<? extends SharedMutex> locks) {
+        return new SeveralLocks(executor, locks).lockAsync();
+    }
+
+    /**
+     * Acquires all locks with one transaction if {@link SharedMutex#tryLock()} would acquire each, and otherwise none.
+     * Blocks until the cluster has answered. A lock that occurs twice is acquired once.
+     *
+     * @return {@code null} if a lock is not free
+     * @throws IllegalArgumentException if there are more than 128 locks, if another client has opened one, or if nobody
+     *     owns one
+     * @throws UnsupportedOperationException if the cluster version is below 7
+     */
+    public @Nullable LockGroup tryLockAll(Collection<? extends SharedMutex> locks) {
+        return new SeveralLocks(executor, locks).tryLock();
+    }
+
+    /**
+     * Acquires the locks like {@link #tryLockAll}, for the owner that calls this method, without blocking. If the
+     * future is cancelled, the client releases them in the background.
+     */
+    public CompletableFuture<@Nullable LockGroup> tryLockAllAsync(Collection<? extends SharedMutex> locks) {
+        return new SeveralLocks(executor, locks).tryLockAsync();
     }
 
     // ---- connection ---------------------------------------------------------------------------------

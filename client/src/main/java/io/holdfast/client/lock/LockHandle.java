@@ -2,6 +2,7 @@
 package io.holdfast.client.lock;
 
 import io.holdfast.client.object.Guard;
+import io.holdfast.client.step.Step;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,4 +93,12 @@ public interface LockHandle extends AutoCloseable {
     /** Releases this hold like {@link #release}, or does nothing if this handle was already released. */
     @Override
     void close();
+
+    /**
+     * Returns {@link #release} as a step of a transaction. If the lock was lost, no step of that transaction takes
+     * effect. Does not block.
+     */
+    default Step<@Nullable Void> releaseStep() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

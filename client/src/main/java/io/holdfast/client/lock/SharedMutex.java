@@ -193,4 +193,9 @@ public interface SharedMutex extends Lock, SharedObject {
      * @return whether the lock was held
      */
     boolean forceRelease();
+
+    /** Returns the steps of transactions for this lock. Does not block. */
+    default LockSteps step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -98,4 +98,9 @@ public interface Delivery<E> extends AutoCloseable {
     default Step<@Nullable Void> nackStep() {
         throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
     }
+
+    /** Returns {@link #nack(Duration)} as a step of a transaction. Does not block. */
+    default Step<@Nullable Void> nackStep(Duration delay) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -3,6 +3,7 @@ package io.holdfast.client.queue;
 
 import io.holdfast.client.step.Read;
 import io.holdfast.client.step.Step;
+import java.time.Duration;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,12 @@ public interface QueueSteps<E> {
 
     /** Adds at least one item with one step. It would wait unless the queue has room for all. */
     Step<@Nullable Void> putAll(Collection<? extends E> items);
+
+    /** Adds an item that joins the queue after a delay, which is not negative. The result is its ticket. */
+    Step<Long> putDelayed(E item, Duration delay);
+
+    /** Removes a delayed item. The result is false if it has entered the queue, or was removed before. */
+    Step<Boolean> cancelDelayed(long ticket);
 
     /** Marks a taken item as done. */
     Step<@Nullable Void> taskDone();

@@ -2,11 +2,13 @@
 package io.holdfast.chaos.heap.load;
 
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.lock.LockGroup;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,7 @@ final class LockOperations {
                 .with("inspect", context -> any.apply(context).inspect())
                 .with("forceRelease", context -> any.apply(context).forceRelease())
                 .with("withLease", context -> leased(context, any.apply(context)))
+                .with("step", context -> inSteps(context, any.apply(context)))
                 .with("extendLease", context -> {
                     SharedMutex lock = any.apply(context);
                     if (lock.tryLock()) {
@@ -106,6 +109,20 @@ final class LockOperations {
                         lock.unlock();
                     }
                 });
+    }
+
+    /** Acquires the lock with one transaction, and releases it with another. */
+    static void inSteps(OperationContext context, SharedMutex lock) throws Exception {
+        LockGroup held = context.client().tryLockAll(List.of(lock));
+        if (held != null) {
+            try (held) {
+                context.hold();
+                context.client()
+                        .transaction()
+                        .then(held.handle(lock).releaseStep())
+                        .commit();
+            }
+        }
     }
 
     static void leased(OperationContext context, SharedMutex lock) throws Exception {

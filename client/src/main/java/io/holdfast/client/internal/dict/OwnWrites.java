@@ -4,6 +4,7 @@ package io.holdfast.client.internal.dict;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +48,11 @@ final class OwnWrites {
     private void completed(Command command, long revision) {
         if (command.hasDict()) {
             written(command.getDict().getObject(), revision);
+        } else if (command.hasTransaction()) {
+            // A step of the branch that has not run only makes the next read wait for this revision.
+            Transaction transaction = command.getTransaction();
+            transaction.getThenList().forEach(step -> completed(step.getCommand(), revision));
+            transaction.getOtherwiseList().forEach(step -> completed(step.getCommand(), revision));
         } else if (command.hasDelete()) {
             caches.values().stream()
                     .flatMap(List::stream)

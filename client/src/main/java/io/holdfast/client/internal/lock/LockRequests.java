@@ -10,6 +10,7 @@ import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.session.Session;
+import io.holdfast.client.internal.transaction.RemoteStep;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.SharedMutex;
@@ -90,6 +91,11 @@ final class LockRequests {
 
     LockRequests ownedBy(LongSupplier tag) {
         return new LockRequests(object, key, leaseNanos, owned, reentrant, tag, executor, heldLocks);
+    }
+
+    LockRequests ownedByCaller() {
+        long tag = owner();
+        return ownedBy(() -> tag);
     }
 
     LockRequests forKey(String ofTable) {
@@ -327,6 +333,10 @@ final class LockRequests {
 
     CompletableFuture<@Nullable Void> releaseAsync(LockHold held) {
         return executorFor(held).executeAsync(releaseCommand(held.owner(), held.token()));
+    }
+
+    RemoteStep.Release releaseAsStep(LockHold held) {
+        return new RemoteStep.Release(executorFor(held), releaseCommand(held.owner(), held.token()));
     }
 
     /** Releases a hold without waiting for the result. */

@@ -8,9 +8,12 @@ import io.holdfast.client.internal.command.SessionOwned;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
+import io.holdfast.client.internal.transaction.Grant;
+import io.holdfast.client.internal.transaction.RemoteStep;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.object.Guard;
+import io.holdfast.client.step.Step;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -192,6 +195,24 @@ final class RemoteLockHandle implements LockHandle, SessionOwned {
     public void close() {
         if (phase.get() == Phase.HELD) {
             release();
+        }
+    }
+
+    @Override
+    public Step<@Nullable Void> releaseStep() {
+        return RemoteStep.releasing(
+                requests.executor().client(),
+                new Grant(this, this::begin, this::ended, this::failed),
+                () -> requests.releaseAsStep(holding));
+    }
+
+    /** Throws {@link LeaseLostException} if this client knows that the hold has ended, or its lease may have. */
+    void requireNotLost() {
+        if (holding.isLost()) {
+            throw lost(holding.loss());
+        }
+        if (holding.lease().isOver(System.nanoTime())) {
+            throw lost(LockRequests.LEASE_ENDED);
         }
     }
 

@@ -6,8 +6,10 @@ import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.internal.transaction.RemoteStep;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockInfo;
+import io.holdfast.client.lock.LockSteps;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
@@ -53,6 +55,12 @@ public abstract sealed class RemoteMutex extends RemoteObject<LockInfo> implemen
     @Override
     public CompletableFuture<@Nullable LockHandle> tryAcquireAsync(Duration timeout) {
         return requests.acquireAsync(this, Timeouts.nanos(timeout));
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // null stands for a timeout, which refuses the transaction
+    public LockSteps step() {
+        return () -> RemoteStep.<LockHandle>acquiring(executor, () -> requests.acquire(this, 0));
     }
 
     // ---- java.util.concurrent.locks.Lock -------------------------------------------------------------

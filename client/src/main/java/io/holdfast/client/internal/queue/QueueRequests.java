@@ -84,11 +84,23 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
         return offer(values, WaitCommand.UNBOUNDED).withoutResult();
     }
 
-    /** Puts a delayed value, and returns its ticket. Even a delay of zero needs a ticket, so it becomes 1 ns. */
+    /** Puts a delayed value, and returns its ticket. */
     WaitCommand<Long> putDelayed(List<Value> value, Duration delay) {
-        return delayedBy(Math.max(1, nanos(delay)))
+        return withTicket(delay)
                 .offer(value, WaitCommand.UNBOUNDED)
                 .reading(0L, (reply, session) -> reply.getQueue().getTicket());
+    }
+
+    /** Puts a delayed value as a step, which does not wait for room, and returns its ticket. */
+    TypedCommand<Long> putDelayedAtOnce(List<Value> value, Duration delay) {
+        return new TypedCommand<>(
+                withTicket(delay).offer(value, 0).command(),
+                reply -> reply.getQueue().getTicket());
+    }
+
+    /** Even a delay of zero needs a ticket, so it becomes 1 ns. */
+    private QueueRequests withTicket(Duration delay) {
+        return delayedBy(Math.max(1, nanos(delay)));
     }
 
     TypedCommand<Boolean> cancelDelayed(long ticket) {

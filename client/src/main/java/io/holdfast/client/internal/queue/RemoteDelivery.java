@@ -112,6 +112,11 @@ final class RemoteDelivery<E> implements Delivery<E> {
         return step(QueueRequests::reject);
     }
 
+    @Override
+    public Step<@Nullable Void> nackStep(Duration delay) {
+        return step(rejectingAfter(delay));
+    }
+
     private Step<@Nullable Void> step(Settling operation) {
         return RemoteStep.releasing(
                 requests.executor().client(),

@@ -8,6 +8,7 @@ import io.holdfast.client.queue.QueueSteps;
 import io.holdfast.client.step.Read;
 import io.holdfast.client.step.Step;
 import io.holdfast.protocol.v1.Value;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,16 @@ record RemoteQueueSteps<E>(QueueRequests requests, BulkPuts<E> bulk) implements 
     @Override
     public Step<@Nullable Void> putAll(Collection<? extends E> items) {
         return putting(bulk.forOne(items));
+    }
+
+    @Override
+    public Step<Long> putDelayed(E item, Duration delay) {
+        return RemoteStep.of(requests.executor(), requests.putDelayedAtOnce(bulk.single(item), delay));
+    }
+
+    @Override
+    public Step<Boolean> cancelDelayed(long ticket) {
+        return RemoteStep.of(requests.executor(), requests.cancelDelayed(ticket));
     }
 
     @Override

@@ -119,6 +119,15 @@ class WatchesTest {
                 second.putAsync("k", i).join();
                 assertThat(cache.get("k")).isEqualTo(i);
             }
+            for (long i = 20; i < 40; i++) {
+                shared.client()
+                        .transaction()
+                        .when(second.step().get("k").isLessThan(30L))
+                        .then(second.step().put("k", i), second.step().remove("absent"))
+                        .otherwise(second.step().put("k", i))
+                        .commit();
+                assertThat(cache.get("k")).isEqualTo(i);
+            }
             dict.remove("absent"); // causes no event
             assertThat(cache.get("absent")).isNull();
             other.put("bad", "text");
