@@ -65,9 +65,9 @@ public final class RemoteRead<T extends @Nullable Object> extends RemoteStep<T> 
         return new RemoteRead<T>(
                 executor.client(),
                 query.query().build(),
-                query.reader()::apply,
+                answer -> query.reader().apply(answer),
                 value -> decoder.apply(Objects.requireNonNull(value)),
-                encoder::apply,
+                value -> encoder.apply(value),
                 false);
     }
 

@@ -143,6 +143,7 @@ class WatchesTest {
     }
 
     @Test
+    @SuppressWarnings("ThreadPriorityCheck") // the loop leaves a small machine to the writes
     void cache_neverShowsAPartOfACommand() {
         other.update(Map.of("a", 0L, "b", 0L));
         try (CachedDict<String, Long> cache = dict.cached()) {
