@@ -156,7 +156,7 @@ class WatchesTest {
                 long b = cache.get("b");
                 assertThat(b).isGreaterThanOrEqualTo(a).isLessThanOrEqualTo(cache.get("a"));
                 assertThat(cache.values().stream().distinct()).hasSize(1);
-                Thread.yield();
+                Thread.onSpinWait();
             }
             writes.join();
         }
