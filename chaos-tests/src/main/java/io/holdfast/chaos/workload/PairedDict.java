@@ -2,6 +2,7 @@
 package io.holdfast.chaos.workload;
 
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.transaction.Transaction;
 import io.holdfast.client.watch.Baseline;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +18,17 @@ record PairedDict(Recorded<SharedDict<String, Long>> recorded) {
         return new OpenObjects<>((client, name) -> client.dict(name, String.class, Long.class));
     }
 
-    /** Adds two entries at once, and returns the number of the write. */
+    /** Adds two entries with one command or one transaction, and returns the number of the write. */
     long write(Worker worker) {
         long number = worker.program().unique();
         Map<String, Long> pair = new TreeMap<>(Map.of(EVEN + number, 2 * number, "odd/" + number, 2 * number + 1));
-        recorded.run("write", dict -> dict.putAll(pair), number);
+        if (worker.oneIn(2)) {
+            recorded.run("write", dict -> dict.putAll(pair), number);
+        } else {
+            Transaction puts = worker.client().transaction();
+            pair.forEach((key, element) -> puts.then(recorded.object().step().put(key, element)));
+            recorded.run("write", dict -> puts.commit(), number);
+        }
         return number;
     }
 
