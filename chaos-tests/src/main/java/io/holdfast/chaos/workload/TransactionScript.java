@@ -5,6 +5,9 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.StaleTokenException;
 import io.holdfast.client.errors.WouldWaitException;
+import io.holdfast.client.lock.LockGroup;
+import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.client.step.Precondition;
@@ -15,9 +18,10 @@ import io.holdfast.client.transaction.TransactionResult;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Conditions, branches and refusals of transactions. */
+/** Conditions, branches and refusals of transactions, and locks that one transaction acquires. */
 final class TransactionScript implements Script {
 
     @Override
@@ -29,6 +33,7 @@ final class TransactionScript implements Script {
         branches(trial, value, dict, stale);
         refusals(trial, value, stale);
         revisions(trial, dict);
+        severalLocks(trial);
     }
 
     private static void comparisons(Trial trial, Read<Long> five) {
@@ -104,6 +109,22 @@ final class TransactionScript implements Script {
                 }),
                 3,
                 () -> dict.get(1L));
+    }
+
+    private static void severalLocks(Trial trial) {
+        HoldfastClient client = trial.worker().client();
+        SharedLock first = trial.create(HoldfastClient::newLock);
+        SharedLock second = trial.create(HoldfastClient::newLock);
+        List<SharedLock> both = List.of(first, second);
+        Trial.Call locked = () -> first.isLocked() + " " + second.isLocked();
+        LockHandle held = trial.get("acquire", second::acquire);
+        trial.expect(
+                "try all while one is held", "null false true", () -> client.tryLockAll(both) + " " + locked.get());
+        trial.expect(
+                "release as a step", () -> begin(trial).then(held.releaseStep()).commit(), "false false", locked);
+        LockGroup group = trial.get("try all", () -> Objects.requireNonNull(client.tryLockAll(both)));
+        trial.expect("hold all", "true true", locked);
+        trial.expect("release all", group::release, "false false", locked);
     }
 
     private static boolean isTrue(Trial trial, Precondition condition) {
