@@ -17,15 +17,24 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
         List<Sample> first = quietest.stream().map(Pair::first).toList();
         List<Sample> second = quietest.stream().map(Pair::second).toList();
         report.add(ours.product, load, first);
-        report.add(theirs.product, load, second);
+        report.add(theirs.product, theirLoad(load), second);
         report.add(new Comparison(
-                theirs.product,
+                hasOneCluster() ? Product.BASE : theirs.product,
                 load.toString(),
                 load.isLatency(),
                 figures(load, first),
                 figures(load, second),
                 Math.max(others(first), others(second)),
                 isWarm));
+    }
+
+    /** Returns whether operations are compared with their bases, on the same cluster. */
+    boolean hasOneCluster() {
+        return ours.equals(theirs);
+    }
+
+    private Load theirLoad(Load load) {
+        return hasOneCluster() ? load.base() : load;
     }
 
     private record Pair(Sample first, Sample second) {
@@ -38,7 +47,7 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
     private List<Pair> quietest(Load load, long millis) throws IOException {
         List<Pair> all = new ArrayList<>();
         for (int quiet = 0; quiet < pairs && all.size() < 3 * pairs; ) {
-            Pair pair = new Pair(ours.measure(load, millis), theirs.measure(load, millis));
+            Pair pair = new Pair(ours.measure(load, millis), theirs.measure(theirLoad(load), millis));
             all.add(pair);
             quiet += pair.othersShare() <= Comparison.MAX_OTHERS ? 1 : 0;
         }

@@ -31,7 +31,8 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--peers",
             split = ",",
             paramLabel = "NAME",
-            description = "The other systems. The names tls and auth select Holdfast with these features.")
+            description = "The other systems. The names tls and auth select Holdfast with these features, before"
+                    + " another checkout, and base a simpler operation on the same cluster.")
     private Set<Product> peers = EnumSet.range(Product.ZOOKEEPER, Product.JGROUPS);
 
     @Option(names = "--ops", split = ",", paramLabel = "NAME", description = "The operations.")
@@ -107,7 +108,7 @@ public final class CompareCommand implements Callable<Integer> {
                 .filter(peer::supports)
                 .flatMap(operation -> operation.isContended()
                         ? Stream.of(new Load(operation, Operation.CONTENDERS, 0))
-                        : callers.stream().map(count -> new Load(operation, count, rate)))
+                        : operation.hasOneCaller() ? Stream.of(new Load(operation, 1, rate)) : callers.stream().map(count -> new Load(operation, count, rate)))
                 .toList();
     }
 
@@ -123,6 +124,13 @@ public final class CompareCommand implements Callable<Integer> {
         report.note(peer + ": " + peer.setup);
         try (Deployment ours = new Deployment(Product.HOLDFAST, folder);
                 Deployment theirs = new Deployment(peer, folder)) {
+            if (peer == Product.BASE) {
+                List<Load> both = loads.stream().flatMap(load -> Stream.of(load, load.base())).toList();
+                ours.start();
+                boolean isWarm = WarmUp.run(ours, both, minWarmUpSeconds, maxWarmUpSeconds);
+                measure(new Alternation(ours, ours, pairs, isWarm, report), loads);
+                return true;
+            }
             theirs.start();
             boolean isWarm = WarmUp.run(theirs, loads, minWarmUpSeconds, maxWarmUpSeconds);
             ours.start();
@@ -140,7 +148,7 @@ public final class CompareCommand implements Callable<Integer> {
         for (Load load : loads) {
             turns.measure(load, windowMillis);
         }
-        if (!isQuick) {
+        if (!isQuick && !turns.hasOneCluster()) {
             turns.measureIdle();
         }
         if (isProfiled) {

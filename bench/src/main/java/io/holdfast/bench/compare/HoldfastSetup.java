@@ -23,8 +23,14 @@ final class HoldfastSetup {
 
     private HoldfastSetup() {}
 
-    /** Returns the command of a node. The first call writes the configuration. */
+    /** Returns the command of a node. */
     static ProcessBuilder node(Layout at, int node, boolean hasTls) throws IOException {
+        Path config = config(at, hasTls);
+        return new NodeLaunch(config, ConfigReader.read(config).requireMember("n" + node)).process();
+    }
+
+    /** Returns the file of the configuration. The first call writes it. */
+    static Path config(Layout at, boolean hasTls) throws IOException {
         Path config = at.folder().resolve("holdfast.yaml");
         if (!Files.exists(config)) {
             Files.writeString(
@@ -38,7 +44,7 @@ final class HoldfastSetup {
                 addTls(at, config);
             }
         }
-        return new NodeLaunch(config, ConfigReader.read(config).requireMember("n" + node)).process();
+        return config;
     }
 
     /** Leaves out the HTTP port, which only answers the probes of the comparison. */

@@ -14,6 +14,11 @@ record Load(Operation operation, int callers, long rate) {
         return callers == 1 || rate > 0;
     }
 
+    /** Returns this load with the {@linkplain Operation#base base} of its operation. */
+    Load base() {
+        return new Load(operation.base(), callers, rate);
+    }
+
     @Override
     public String toString() {
         return operation + " x" + callers + (rate == 0 ? "" : " at " + rate + "/s");

@@ -15,10 +15,16 @@ enum Outage {
     /** Time from the start of a killed follower until it is ready. */
     RESTART,
     /** Time from the kill of a client until another one has its lock. */
-    HOLDER;
+    HOLDER,
+    /** Time from the kill of the client that leads an election until another one is elected. */
+    ELECTED;
 
     boolean appliesTo(Product product) {
-        return this == HOLDER ? product.supports(Operation.LOCK) : product.hasFailover();
+        return switch (this) {
+            case KILL, FREEZE, RESTART -> product.hasFailover();
+            case HOLDER -> product.supports(Operation.LOCK);
+            case ELECTED -> product.supports(Operation.HANDOVER);
+        };
     }
 
     /** Injects the fault, and returns its milliseconds. The cluster is whole again afterwards. */
@@ -26,7 +32,8 @@ enum Outage {
         return switch (this) {
             case KILL, FREEZE -> failover(cluster);
             case RESTART -> restart(cluster);
-            case HOLDER -> takeOver(cluster);
+            case HOLDER -> takeOver(cluster, "hold");
+            case ELECTED -> takeOver(cluster, "lead");
         };
     }
 
@@ -46,8 +53,8 @@ enum Outage {
         return (System.nanoTime() - began) / 1e6;
     }
 
-    private static double takeOver(Deployment cluster) throws IOException {
-        String hold = "hold " + UUID.randomUUID();
+    private static double takeOver(Deployment cluster, String request) throws IOException {
+        String hold = request + " " + UUID.randomUUID();
         try (DriverProcess holder = new DriverProcess(cluster.product, cluster.layout)) {
             holder.request(hold);
         }

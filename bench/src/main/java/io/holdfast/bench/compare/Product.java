@@ -1,6 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.compare;
 
+import static io.holdfast.bench.driver.Operation.ADD;
+import static io.holdfast.bench.driver.Operation.BULK;
+import static io.holdfast.bench.driver.Operation.CACHED;
+import static io.holdfast.bench.driver.Operation.CONTENDED;
+import static io.holdfast.bench.driver.Operation.FANOUT;
+import static io.holdfast.bench.driver.Operation.KEYED;
+import static io.holdfast.bench.driver.Operation.LOCK;
+import static io.holdfast.bench.driver.Operation.MAP;
+import static io.holdfast.bench.driver.Operation.PUT;
+import static io.holdfast.bench.driver.Operation.QUEUE;
+import static io.holdfast.bench.driver.Operation.READ;
+import static io.holdfast.bench.driver.Operation.SEMAPHORE;
+import static io.holdfast.bench.driver.Operation.STALE;
+import static io.holdfast.bench.driver.Operation.TRANSFER;
+import static io.holdfast.bench.driver.Operation.WATCH;
+import static io.holdfast.bench.driver.Operation.WATCH100;
+import static io.holdfast.bench.driver.Operation.WATCHED;
+
 import io.holdfast.bench.driver.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +74,26 @@ enum Product {
         @Override
         void prepare(Layout at) {
             HoldfastSetup.enableAuthentication(at);
+        }
+    },
+
+    BEFORE("compare.HoldfastDriver", 3, "the nodes and the client of the checkout in BENCH_BEFORE") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            String config = HoldfastSetup.config(at, false).toString();
+            return new ProcessBuilder(before() + "/bin/holdfast", "node", "--config", config, "--node", "n" + node);
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return HOLDFAST.isReady(at, node);
+        }
+    },
+
+    BASE("compare.HoldfastDriver", 3, "the same cluster, with lock for keyed, put for watched, and map for cached") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            return HOLDFAST.node(at, node);
         }
     },
 
@@ -174,7 +212,7 @@ enum Product {
 
     /** Returns whether the product is Holdfast, with any settings. */
     boolean isHoldfast() {
-        return this == HOLDFAST || this == TLS || this == AUTH;
+        return this == HOLDFAST || this == TLS || this == AUTH || this == BEFORE || this == BASE;
     }
 
     /** Returns whether a node is the leader. Always false unless the product {@link #hasFailover}. */
@@ -189,21 +227,33 @@ enum Product {
 
     boolean supports(Operation operation) {
         return switch (this) {
-            case HOLDFAST, TLS, AUTH -> true;
-            case ZOOKEEPER -> operation != Operation.BULK;
+            case HOLDFAST, TLS, AUTH, BEFORE -> true;
+            case BASE -> operation.base() != operation;
+            case ZOOKEEPER -> !Set.of(BULK, TRANSFER, FANOUT, CACHED, MAP).contains(operation);
             case ETCD ->
-                !Set.of(Operation.SEMAPHORE, Operation.QUEUE, Operation.BULK, Operation.BARRIER)
+                Set.of(LOCK, ADD, PUT, READ, STALE, CONTENDED, TRANSFER, WATCHED, WATCH, WATCH100, FANOUT)
                         .contains(operation);
-            case HAZELCAST, REDIS -> operation != Operation.STALE && operation != Operation.BARRIER;
-            case JGROUPS -> operation == Operation.ADD;
+            case HAZELCAST -> Set.of(LOCK, SEMAPHORE, ADD, PUT, READ, QUEUE, BULK, CONTENDED).contains(operation);
+            case REDIS -> operation == KEYED || HAZELCAST.supports(operation);
+            case JGROUPS -> operation == ADD;
         };
     }
 
     /** Returns why the product cannot run on this machine; empty if it can. */
     Optional<String> missing() {
-        return this == ETCD
-                ? missing("etcd", "etcd-server")
-                : this == REDIS ? missing("redis-server", "redis-server") : Optional.empty();
+        return switch (this) {
+            case ETCD -> missing("etcd", "etcd-server");
+            case REDIS -> missing("redis-server", "redis-server");
+            case BEFORE ->
+                Files.exists(before().resolve("target/built-by-holdfast"))
+                        ? Optional.empty()
+                        : Optional.of("set BENCH_BEFORE to another checkout, and build that with bin/holdfast --help");
+            default -> Optional.empty();
+        };
+    }
+
+    private static Path before() {
+        return Path.of(System.getenv().getOrDefault("BENCH_BEFORE", "/")).toAbsolutePath();
     }
 
     private static Optional<String> missing(String program, String debianPackage) {
@@ -228,7 +278,7 @@ enum Product {
                 "-Djava.net.preferIPv4Stack=true",
                 "-Dlogback.configurationFile=" + bench.resolve("target/classes/logback.xml"),
                 "-cp",
-                target + "/classes:" + target + "/lib/*"));
+                target + "/classes:" + (this == BEFORE ? before() + "/chaos-tests/target/lib/*:" : "") + target + "/lib/*"));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
 
 /** Client of one system. Safe for any thread. */
 public interface Driver {
@@ -29,6 +30,21 @@ public interface Driver {
      * @throws UnsupportedOperationException if the system lacks the operation
      */
     Call open(Operation operation, String name) throws Exception;
+
+    /** Creates the entry of {@link Operation#PUT}, and returns a function that begins to write a value to it. */
+    default Consumer<byte[]> writer(String name) throws Exception {
+        throw new UnsupportedOperationException("watches");
+    }
+
+    /** Passes each later value of the entry of {@link Operation#PUT} to the listener. */
+    default void watch(String name, Consumer<byte[]> listener) throws Exception {
+        throw new UnsupportedOperationException("watches");
+    }
+
+    /** Begins to campaign. The first call waits for the election, and the second resigns. */
+    default Pair campaign(String name) throws Exception {
+        throw new UnsupportedOperationException("elections");
+    }
 
     /** Returns the call of {@link Operation#QUEUE} or {@link Operation#BULK}. */
     static Call queue(Operation operation, BlockingQueue<byte[]> queue) {

@@ -24,7 +24,28 @@ public enum Operation {
     /** Acquires and releases the one lock of all callers. */
     CONTENDED,
     /** Passes the one barrier of all callers. */
-    BARRIER;
+    BARRIER,
+    /** Acquires and releases the lock of a new key. */
+    KEYED,
+    /** Reads two entries, and changes both in a transaction if they are unchanged. */
+    TRANSFER,
+    /** Writes 100 bytes to an entry that has a watcher in another client. */
+    WATCHED,
+    /** Writes 100 bytes, and waits until a watcher has them. */
+    WATCH,
+    /** Writes 100 bytes, and waits until 100 watchers have them. */
+    WATCH100,
+    /** Writes 100 bytes to the one entry of all callers, and waits until 1,000 watchers have them. */
+    FANOUT,
+    /** Reads {@value #CACHED_KEYS} keys of a cached dict. */
+    CACHED,
+    /** Reads {@value #CACHED_KEYS} keys of a {@code ConcurrentHashMap}. */
+    MAP,
+    /** Resigns as the leader of an election, and waits until another client is elected. */
+    HANDOVER;
+
+    /** Number of keys of {@link #CACHED} and {@link #MAP}. */
+    public static final int CACHED_KEYS = 1_000;
 
     /** Number of callers of a contended operation. */
     public static final int CONTENDERS = 16;
@@ -37,7 +58,22 @@ public enum Operation {
 
     /** Returns whether {@value #CONTENDERS} callers share one object. */
     public boolean isContended() {
-        return this == CONTENDED || this == BARRIER;
+        return this == CONTENDED || this == BARRIER || this == FANOUT;
+    }
+
+    /** Returns whether the operation measures only a time, so that it has one caller. */
+    public boolean hasOneCaller() {
+        return this == WATCH || this == WATCH100 || this == CACHED || this == MAP || this == HANDOVER;
+    }
+
+    /** Returns the simpler operation that this one is compared with on the same cluster; otherwise this one. */
+    public Operation base() {
+        return switch (this) {
+            case KEYED -> LOCK;
+            case WATCHED -> PUT;
+            case CACHED -> MAP;
+            default -> this;
+        };
     }
 
     @Override

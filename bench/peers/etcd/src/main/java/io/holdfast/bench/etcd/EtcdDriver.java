@@ -5,17 +5,21 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
+import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.Observers;
 import io.holdfast.bench.driver.Driver;
 import io.holdfast.bench.driver.DriverMain;
 import io.holdfast.bench.driver.Operation;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Driver of etcd with jetcd. An increment is a read and a compare-and-set. */
@@ -55,7 +59,49 @@ public final class EtcdDriver implements Driver {
             case PUT -> () -> store.put(key, VALUE).get();
             case READ -> () -> Driver.check(store.get(key, read).get().getCount() == 1);
             case STALE -> () -> store.get(key, read).get();
-            case SEMAPHORE, QUEUE, BULK, BARRIER -> throw new UnsupportedOperationException(operation.toString());
+            case TRANSFER -> transfer(key, ByteSequence.from(name + "/to", StandardCharsets.UTF_8));
+            default -> throw new UnsupportedOperationException(operation.toString());
+        };
+    }
+
+    @Override
+    public Consumer<byte[]> writer(String name) throws Exception {
+        ByteSequence key = ByteSequence.from(name, StandardCharsets.UTF_8);
+        store.put(key, VALUE).get();
+        return value -> {
+            var unused = store.put(key, ByteSequence.from(value));
+        };
+    }
+
+    @Override
+    public void watch(String name, Consumer<byte[]> listener) throws Exception {
+        ByteSequence key = ByteSequence.from(name, StandardCharsets.UTF_8);
+        long next = store.get(key).get().getHeader().getRevision() + 1;
+        client.getWatchClient()
+                .watch(
+                        key,
+                        WatchOption.builder().withRevision(next).build(),
+                        response -> response.getEvents()
+                                .forEach(event ->
+                                        listener.accept(event.getKeyValue().getValue().getBytes())));
+    }
+
+    private Driver.Call transfer(ByteSequence from, ByteSequence to) throws Exception {
+        store.put(to, VALUE).get();
+        return () -> {
+            List<GetResponse> read = store.txn()
+                    .Then(Op.get(from, GetOption.DEFAULT), Op.get(to, GetOption.DEFAULT))
+                    .commit()
+                    .get()
+                    .getGetResponses();
+            KeyValue source = read.get(0).getKvs().get(0);
+            KeyValue target = read.get(1).getKvs().get(0);
+            Driver.check(store.txn()
+                    .If(unchanged(source), unchanged(target))
+                    .Then(add(source, -1), add(target, 1))
+                    .commit()
+                    .get()
+                    .isSucceeded());
         };
     }
 
@@ -71,13 +117,20 @@ public final class EtcdDriver implements Driver {
 
     private void increment(ByteSequence key) throws Exception {
         KeyValue before = store.get(key).get().getKvs().get(0);
-        byte[] sum =
-                new BigInteger(before.getValue().getBytes()).add(BigInteger.ONE).toByteArray();
         Driver.check(store.txn()
-                .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.modRevision(before.getModRevision())))
-                .Then(Op.put(key, ByteSequence.from(sum), PutOption.DEFAULT))
+                .If(unchanged(before))
+                .Then(add(before, 1))
                 .commit()
                 .get()
                 .isSucceeded());
+    }
+
+    private static Cmp unchanged(KeyValue entry) {
+        return new Cmp(entry.getKey(), Cmp.Op.EQUAL, CmpTarget.modRevision(entry.getModRevision()));
+    }
+
+    private static Op add(KeyValue entry, long amount) {
+        BigInteger sum = new BigInteger(entry.getValue().getBytes()).add(BigInteger.valueOf(amount));
+        return Op.put(entry.getKey(), ByteSequence.from(sum.toByteArray()), PutOption.DEFAULT);
     }
 }

@@ -50,7 +50,7 @@ public final class HazelcastDriver implements Driver {
                 yield operation == Operation.PUT ? () -> value.set(VALUE) : () -> Driver.check(value.get() != null);
             }
             case QUEUE, BULK -> Driver.queue(operation, client.getQueue(name));
-            case STALE, BARRIER -> throw new UnsupportedOperationException(operation.toString());
+            default -> throw new UnsupportedOperationException(operation.toString());
         };
     }
 }

@@ -46,7 +46,15 @@ public final class RedisDriver implements Driver {
                 yield operation == Operation.PUT ? () -> value.set(VALUE) : () -> Driver.check(value.get() != null);
             }
             case QUEUE, BULK -> Driver.queue(operation, client.getBlockingQueue(name));
-            case STALE, BARRIER -> throw new UnsupportedOperationException(operation.toString());
+            case KEYED -> {
+                long[] keys = {0};
+                yield () -> {
+                    var lock = client.getLock(name + ":" + keys[0]++);
+                    lock.lock();
+                    lock.unlock();
+                };
+            }
+            default -> throw new UnsupportedOperationException(operation.toString());
         };
     }
 }

@@ -4,12 +4,17 @@ package io.holdfast.bench.zookeeper;
 import io.holdfast.bench.driver.Driver;
 import io.holdfast.bench.driver.DriverMain;
 import io.holdfast.bench.driver.Operation;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
+import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.curator.framework.recipes.cache.CuratorCacheListener;
+import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
@@ -60,8 +65,48 @@ public final class ZooKeeperDriver implements Driver {
                 yield new Driver.Pair(() -> queue.offer(VALUE), () -> Driver.check(queue.poll() != null));
             }
             case BARRIER -> barrier(path);
-            case BULK -> throw new UnsupportedOperationException(operation.toString());
+            case KEYED -> {
+                long[] keys = {0};
+                yield () -> {
+                    var lock = new InterProcessMutex(client, path + "/" + keys[0]++);
+                    lock.acquire();
+                    lock.release();
+                };
+            }
+            default -> throw new UnsupportedOperationException(operation.toString());
         };
+    }
+
+    @Override
+    public Consumer<byte[]> writer(String name) throws Exception {
+        client.create().orSetData().forPath("/" + name, VALUE);
+        return value -> {
+            try {
+                client.setData().inBackground().forPath("/" + name, value);
+            } catch (Exception e) { // Curator declares no narrower type
+                throw new IllegalStateException(e);
+            }
+        };
+    }
+
+    @Override
+    public void watch(String name, Consumer<byte[]> listener) throws InterruptedException {
+        CountDownLatch loaded = new CountDownLatch(1);
+        CuratorCache cache = CuratorCache.build(client, "/" + name, CuratorCache.Options.SINGLE_NODE_CACHE);
+        cache.listenable()
+                .addListener(CuratorCacheListener.builder()
+                        .forChanges((before, after) -> listener.accept(after.getData()))
+                        .forInitialized(loaded::countDown)
+                        .build());
+        cache.start();
+        loaded.await();
+    }
+
+    @Override
+    public Driver.Pair campaign(String name) throws Exception {
+        LeaderLatch latch = new LeaderLatch(client, "/" + name);
+        latch.start();
+        return new Driver.Pair(latch::await, latch::close);
     }
 
     private Driver.Call read(String path) {

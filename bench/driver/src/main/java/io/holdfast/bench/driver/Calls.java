@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.driver;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** Calls of all callers of a driver process, and the further clients that watch or campaign. Not thread-safe. */
+final class Calls {
+    /** Maximum number of further clients. With only one, its library could serve all watchers from one event. */
+    private static final int FURTHER_CLIENTS = 10;
+
+    private final Callable<Driver> connect;
+    private final Driver driver;
+    private final List<Driver> further = new ArrayList<>();
+    private final Map<Operation, List<Driver.Call>> opened = new EnumMap<>(Operation.class);
+    private final Map<Operation, Watchers> watchers = new EnumMap<>(Operation.class);
+
+    Calls(Callable<Driver> connect) throws Exception {
+        this.connect = connect;
+        this.driver = connect.call();
+    }
+
+    /** Returns the client of all callers. */
+    Driver driver() {
+        return driver;
+    }
+
+    /** Returns one call for each caller. Later windows get the same calls. */
+    List<Driver.Call> of(Operation operation, int callers) throws Exception {
+        List<Driver.Call> calls = opened.computeIfAbsent(operation, absent -> new ArrayList<>());
+        while (calls.size() < callers) {
+            calls.add(open(operation, operation + "-" + (operation.isContended() ? 0 : calls.size())));
+        }
+        return calls.subList(0, callers);
+    }
+
+    private Driver.Call open(Operation operation, String name) throws Exception {
+        return switch (operation) {
+            case WATCHED -> {
+                Driver.Call put = driver.open(Operation.PUT, name);
+                further(1).get(0).watch(name, value -> {});
+                yield put;
+            }
+            case WATCH -> watchers(operation, name, 1).newCall();
+            case WATCH100 -> watchers(operation, name, 100).newCall();
+            case FANOUT -> watchers(operation, name, 1_000).newCall();
+            case HANDOVER -> handover(List.of(driver, further(1).get(0)), name);
+            default -> driver.open(operation, name);
+        };
+    }
+
+    private Watchers watchers(Operation operation, String name, int count) throws Exception {
+        Watchers all = watchers.get(operation);
+        if (all == null) {
+            all = new Watchers(driver, further(Math.min(count, FURTHER_CLIENTS)), name, count);
+            watchers.put(operation, all);
+        }
+        return all;
+    }
+
+    private List<Driver> further(int count) throws Exception {
+        while (further.size() < count) {
+            further.add(connect.call());
+        }
+        return further.subList(0, count);
+    }
+
+    /** Returns a call in which the other client begins to campaign, the leader resigns, and the other is elected. */
+    private static Driver.Call handover(List<Driver> clients, String name) throws Exception {
+        Driver.Pair[] leader = {clients.get(0).campaign(name)};
+        leader[0].first().run();
+        int[] turn = {0};
+        return () -> {
+            Driver.Pair next = clients.get(++turn[0] % 2).campaign(name);
+            leader[0].second().run();
+            next.first().run();
+            leader[0] = next;
+        };
+    }
+}
