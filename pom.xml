@@ -41,6 +41,12 @@
     <module>bench</module>
     <module>modules/jackson</module>
     <module>modules/telemetry</module>
+    <module>modules/shedlock</module>
+    <module>modules/spring-integration</module>
+    <module>modules/spring-boot-starter</module>
+    <module>examples/spring</module>
+    <module>tests/spring-boot-3</module>
+    <module>tests/spring-boot-4</module>
     <module>modules/bom</module>
     <module>tests/compatibility</module>
   </modules>
@@ -76,6 +82,14 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
+
+    <!-- The two generations of Spring and ShedLock that the modules work with -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring-integration-6.version>6.5.10</spring-integration-6.version>
+    <spring-integration-7.version>7.2.1</spring-integration-7.version>
+    <shedlock-6.version>6.6.1</shedlock-6.version>
+    <shedlock-7.version>7.10.1</shedlock-7.version>
 
     <!-- Libraries of tests -->
     <junit.version>6.1.3</junit.version>

@@ -53,6 +53,18 @@
       <artifactId>jackson-datatype-jsr310</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>${shedlock-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-core</artifactId>
+      <version>${spring-integration-7.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -101,8 +113,8 @@
               <goal>javadoc-no-fork</goal>
             </goals>
             <configuration>
-              <sourcepath>../client/src/main/java;../modules/test-cluster/src/main/java;../modules/jackson/src/main/java;../modules/telemetry/src/main/java</sourcepath>
-              <excludePackageNames>io.holdfast.client.internal.*</excludePackageNames>
+              <sourcepath>../client/src/main/java;../modules/test-cluster/src/main/java;../modules/jackson/src/main/java;../modules/telemetry/src/main/java;../modules/shedlock/src/main/java;../modules/spring-integration/src/main/java;../modules/spring-boot-starter/src/main/java</sourcepath>
+              <excludePackageNames>io.holdfast.client.internal.*,io.holdfast.spring.boot.internal</excludePackageNames>
               <outputDirectory>${project.build.directory}/share</outputDirectory>
               <doctitle>Holdfast ${project.version}</doctitle>
               <windowtitle>Holdfast</windowtitle>

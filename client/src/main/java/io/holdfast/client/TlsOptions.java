@@ -4,6 +4,7 @@ package io.holdfast.client;
 import io.holdfast.tls.TlsSettings;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.function.Supplier;
 
 /**
  * TLS settings of a client. The client uses TLS 1.3 or 1.2, and requires that the certificate of a node names the host
@@ -43,6 +44,16 @@ public final class TlsOptions {
      */
     public static TlsOptions trusting(KeyStore authorities) {
         return new TlsOptions(TlsSettings.SYSTEM.trusting(authorities));
+    }
+
+    /**
+     * Returns options that can be replaced while the client runs, for certificates that are not in files.
+     *
+     * @param current returns the options for a new connection, and the same instance while they are unchanged. Threads
+     *     of the client call it, so it must not block
+     */
+    public static TlsOptions following(Supplier<TlsOptions> current) {
+        return new TlsOptions(TlsSettings.following(() -> current.get().settings));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Sources of the certificates of one end of a connection. Immutable. */
 public final class TlsSettings {
@@ -31,6 +32,14 @@ public final class TlsSettings {
         this.own = own;
         this.authorities = authorities;
         this.revocations = revocations;
+    }
+
+    /** Returns settings that change when the supplier returns another instance. */
+    public static TlsSettings following(Supplier<TlsSettings> current) {
+        return new TlsSettings(
+                Source.following(() -> current.get().own),
+                Source.following(() -> current.get().authorities),
+                Source.following(() -> current.get().revocations));
     }
 
     /** Returns settings that present the certificate in a PEM file. */

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.spring.boot.internal;
+
+import io.holdfast.client.ConnectionState;
+import io.holdfast.client.HoldfastClient;
+import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Health indicator with the types of Spring Boot 3. It never blocks. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
+final class Boot3Health {
+    @Bean
+    @ConditionalOnEnabledHealthIndicator("holdfast")
+    @ConditionalOnMissingBean(name = "holdfastHealthIndicator")
+    HealthIndicator holdfastHealthIndicator(HoldfastClient client) {
+        return () -> {
+            ConnectionState state = client.state();
+            return (state == ConnectionState.CONNECTED ? Health.up() : Health.down())
+                    .withDetail("state", state)
+                    .withDetail("session", client.sessionId())
+                    .build();
+        };
+    }
+}

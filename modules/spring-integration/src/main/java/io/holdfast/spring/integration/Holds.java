@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.spring.integration;
+
+import io.holdfast.client.ConnectionState;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.errors.LeaseLostException;
+import io.holdfast.client.errors.SessionLostException;
+import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.SharedLockTable;
+import io.holdfast.client.lock.SharedMutex;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.CannotAcquireLockException;
+
+/**
+ * Holds that threads have in one registry. Thread-safe.
+ *
+ * <p>Spring's leader initiator confirms that it still leads by acquiring its lock again, and releases the lock before it
+ * reports a loss. So a holder must not get a new grant in place of a lost one, and must not wait for a cluster that does
+ * not answer: another instance may be elected meanwhile.
+ */
+final class Holds {
+    /** Interval at which a waiting holder checks its connection. */
+    private static final long CHECK_MILLIS = 20;
+
+    private final HoldfastClient client;
+    private final SharedLockTable table;
+    private final Map<Owner, Hold> held = new ConcurrentHashMap<>();
+
+    private record Owner(String key, Thread thread) {
+        Owner(String key) {
+            this(key, Thread.currentThread());
+        }
+    }
+
+    /** Grant of a thread, its lease or null, and the number of its acquires. */
+    private record Hold(LockHandle handle, @Nullable Duration lease, int count) {
+        Hold plus(int acquires) {
+            return new Hold(handle, lease, Math.addExact(count, acquires));
+        }
+    }
+
+    /** Way to wait for a lock. It returns null if the lock was not granted. */
+    interface Acquire<E extends Exception> {
+        @Nullable
+        LockHandle from(SharedMutex lock) throws E;
+    }
+
+    Holds(HoldfastClient client, String name) {
+        this.client = client;
+        this.table = client.locks(name);
+    }
+
+    /** Returns the key of a lock. Other types are refused, because their text may differ between processes. */
+    static String key(Object key) {
+        if (key instanceof String text) {
+            return text;
+        }
+        throw new IllegalArgumentException("The key of a lock must be a String: " + key);
+    }
+
+    SharedMutex lock(String key) {
+        return table.get(key);
+    }
+
+    /** Returns whether the calling thread has acquired the lock. A repeated acquire keeps the lease of the first. */
+    <E extends Exception> boolean acquire(String key, @Nullable Duration lease, Acquire<E> acquire) throws E {
+        Hold hold = held.get(new Owner(key));
+        if (hold != null) {
+            if (!isConfirmed(hold.handle())) {
+                throw new CannotAcquireLockException(lost(key) + " Unlock it before you acquire it again.");
+            }
+            held.put(new Owner(key), hold.plus(1));
+            return true;
+        }
+        LockHandle handle = acquire.from(lease == null ? lock(key) : lock(key).withLease(lease));
+        if (handle != null) {
+            held.put(new Owner(key), new Hold(handle, lease, 1));
+        }
+        return handle != null;
+    }
+
+    /** Asks the cluster, because only it has a record of a forced release. */
+    private boolean isConfirmed(LockHandle handle) {
+        if (!handle.isHeld()) {
+            return false;
+        }
+        CompletableFuture<Boolean> isSameGrant = handle.lock()
+                .tryAcquireAsync(Duration.ZERO)
+                .thenCompose(again -> again == null
+                        ? CompletableFuture.completedFuture(false)
+                        : again.releaseAsync().thenApply(released -> again.token() == handle.token()));
+        try {
+            return awaitWhileConnected(isSameGrant) && join(isSameGrant) && handle.isHeld();
+        } catch (LeaseLostException | SessionLostException e) {
+            return false;
+        }
+    }
+
+    void release(String key) {
+        Hold hold = require(key);
+        if (hold.count() > 1) {
+            held.put(new Owner(key), hold.plus(-1));
+            return;
+        }
+        held.remove(new Owner(key));
+        boolean wasHeld = hold.handle().isHeld();
+        CompletableFuture<?> release = hold.handle().releaseAsync();
+        try {
+            if (awaitWhileConnected(release)) {
+                join(release);
+            } else if (!wasHeld) {
+                throw new ConcurrentModificationException(lost(key));
+            }
+        } catch (LeaseLostException | SessionLostException e) {
+            throw new ConcurrentModificationException(lost(key), e);
+        }
+    }
+
+    /** Extends the lease of the calling thread's hold. If the lease is null, the hold gets its own lease again. */
+    void renew(String key, @Nullable Duration lease) {
+        Hold hold = require(key);
+        Duration next = lease == null ? hold.lease() : lease;
+        try {
+            if (next != null) {
+                hold.handle().extendLease(next);
+            } else if (!isConfirmed(hold.handle())) {
+                throw new IllegalStateException(lost(key));
+            }
+        } catch (LeaseLostException | SessionLostException e) {
+            throw new IllegalStateException(lost(key), e);
+        }
+    }
+
+    LockHandle handle(String key) {
+        return require(key).handle();
+    }
+
+    private Hold require(String key) {
+        Hold hold = held.get(new Owner(key));
+        if (hold == null) {
+            throw new IllegalMonitorStateException("This thread does not hold the lock '" + key + "'.");
+        }
+        return hold;
+    }
+
+    /** Returns whether the call has ended. Otherwise it continues in the background. */
+    private boolean awaitWhileConnected(CompletableFuture<?> call) {
+        while (!call.isDone() && client.state() == ConnectionState.CONNECTED) {
+            call.handle((result, failure) -> true)
+                    .completeOnTimeout(false, CHECK_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        return call.isDone();
+    }
+
+    /** Waits for a result, also after an interrupt, and throws the exception that the blocking call would throw. */
+    static <T extends @Nullable Object> T join(CompletableFuture<T> call) {
+        try {
+            return call.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private static String lost(String key) {
+        return "The lock '" + key + "' is lost, or the cluster does not answer. Another thread may have held it.";
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.SharedDict;
+import io.holdfast.shedlock.HoldfastLockProvider;
+import java.time.Duration;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs the tests of ShedLock for its providers. */
+@Timeout(120)
+class ShedLockIT extends AbstractExtensibleLockProviderIntegrationTest {
+    private final String name = Cluster.name();
+    private final HoldfastLockProvider provider = new HoldfastLockProvider(Cluster.CLIENT, name);
+    private final SharedDict<String, String> holders = Cluster.CLIENT.dict(name, String.class, String.class);
+
+    @Override
+    protected ExtensibleLockProvider getLockProvider() {
+        return provider;
+    }
+
+    @Override
+    protected void assertUnlocked(String lock) {
+        assertThat(isLocked(lock)).isFalse();
+    }
+
+    @Override
+    protected void assertLocked(String lock) {
+        assertThat(isLocked(lock)).isTrue();
+    }
+
+    private boolean isLocked(String lock) {
+        holders.remove("none"); // a command advances the time of the cluster, as an attempt to lock does
+        return holders.containsKey(lock);
+    }
+
+    @Test
+    void unlock_afterExpiry_keepsTheNextHold() throws InterruptedException {
+        SimpleLock expired = provider.lock(lockConfig("job", Duration.ZERO, Duration.ZERO)).orElseThrow();
+        Cluster.await(() -> provider.lock(lockConfig("job")).isPresent());
+
+        expired.unlock();
+
+        assertLocked("job");
+    }
+
+    @Test
+    void lockAtLeastFor_outlastsTheClient() {
+        try (HoldfastClient other = Cluster.NODES.connect()) {
+            new HoldfastLockProvider(other, name)
+                    .lock(lockConfig("job", Duration.ofHours(2), Duration.ofHours(1)))
+                    .orElseThrow()
+                    .unlock();
+        }
+
+        assertThat(provider.lock(lockConfig("job"))).isEmpty();
+    }
+}
