@@ -108,7 +108,9 @@ public final class CompareCommand implements Callable<Integer> {
                 .filter(peer::supports)
                 .flatMap(operation -> operation.isContended()
                         ? Stream.of(new Load(operation, Operation.CONTENDERS, 0))
-                        : operation.hasOneCaller() ? Stream.of(new Load(operation, 1, rate)) : callers.stream().map(count -> new Load(operation, count, rate)))
+                        : operation.hasOneCaller()
+                                ? Stream.of(new Load(operation, 1, rate))
+                                : callers.stream().map(count -> new Load(operation, count, rate)))
                 .toList();
     }
 
@@ -125,7 +127,9 @@ public final class CompareCommand implements Callable<Integer> {
         try (Deployment ours = new Deployment(Product.HOLDFAST, folder);
                 Deployment theirs = new Deployment(peer, folder)) {
             if (peer == Product.BASE) {
-                List<Load> both = loads.stream().flatMap(load -> Stream.of(load, load.base())).toList();
+                List<Load> both = loads.stream()
+                        .flatMap(load -> Stream.of(load, load.base()))
+                        .toList();
                 ours.start();
                 boolean isWarm = WarmUp.run(ours, both, minWarmUpSeconds, maxWarmUpSeconds);
                 measure(new Alternation(ours, ours, pairs, isWarm, report), loads);

@@ -14,6 +14,12 @@ import io.holdfast.server.remote.TrialAccess;
 import io.holdfast.server.tls.TrialCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Driver of Holdfast. All callers share one client. Its process uses TLS if its folder has certificates. */
 public final class HoldfastDriver implements Driver {
@@ -60,6 +66,70 @@ public final class HoldfastDriver implements Driver {
             case PUT, READ, STALE -> entry(operation, client.dict(name, String.class, byte[].class));
             case QUEUE, BULK -> Driver.queue(operation, client.queue(name, byte[].class));
             case BARRIER -> client.barrier(name, Operation.CONTENDERS)::await;
+            case KEYED -> {
+                var locks = client.locks("keyed");
+                long[] keys = {0};
+                yield () -> locks.get(name + ":" + keys[0]++).acquire().release();
+            }
+            case TRANSFER -> transfer(client.dict(name, String.class, Long.class));
+            case CACHED -> {
+                SharedDict<String, byte[]> dict = client.dict(name, String.class, byte[].class);
+                dict.putAll(entries());
+                yield reads(dict.cached());
+            }
+            case MAP -> reads(entries());
+            case WATCHED, WATCH, WATCH100, FANOUT, HANDOVER ->
+                throw new UnsupportedOperationException(operation + " needs several clients");
+        };
+    }
+
+    @Override
+    public Consumer<byte[]> writer(String name) {
+        SharedDict<String, byte[]> dict = client.dict(name, String.class, byte[].class);
+        dict.put("key", VALUE);
+        return value -> {
+            var unused = dict.putAsync("key", value);
+        };
+    }
+
+    @Override
+    public void watch(String name, Consumer<byte[]> listener) {
+        client.dict(name, String.class, byte[].class)
+                .changes()
+                .listen(batch -> batch.forEach(change -> listener.accept(Objects.requireNonNull(change.value()))));
+    }
+
+    @Override
+    public Driver.Pair campaign(String name) {
+        var term = client.election(name).campaignAsync("bench");
+        return new Driver.Pair(term::get, () -> term.get().resign());
+    }
+
+    private Driver.Call transfer(SharedDict<String, Long> accounts) {
+        accounts.putAll(Map.of("from", 0L, "to", 0L));
+        var step = accounts.step();
+        return () -> client.transact(1, attempt -> {
+            var old = attempt.readAll(List.of(step.get("from"), step.get("to")));
+            attempt.then(
+                    step.put("from", Objects.requireNonNull(old.get(0)) - 1),
+                    step.put("to", Objects.requireNonNull(old.get(1)) + 1));
+            return true;
+        });
+    }
+
+    private static Map<String, byte[]> entries() {
+        Map<String, byte[]> entries = new ConcurrentHashMap<>();
+        IntStream.range(0, Operation.CACHED_KEYS).forEach(i -> entries.put("key-" + i, VALUE));
+        return entries;
+    }
+
+    /** Reads with other instances of the keys than the map has, as a program does. */
+    private static Driver.Call reads(Map<String, byte[]> map) {
+        String[] keys = entries().keySet().toArray(String[]::new);
+        return () -> {
+            for (String key : keys) {
+                Driver.check(map.get(key) != null);
+            }
         };
     }
 

@@ -233,7 +233,8 @@ enum Product {
             case ETCD ->
                 Set.of(LOCK, ADD, PUT, READ, STALE, CONTENDED, TRANSFER, WATCHED, WATCH, WATCH100, FANOUT)
                         .contains(operation);
-            case HAZELCAST -> Set.of(LOCK, SEMAPHORE, ADD, PUT, READ, QUEUE, BULK, CONTENDED).contains(operation);
+            case HAZELCAST ->
+                Set.of(LOCK, SEMAPHORE, ADD, PUT, READ, QUEUE, BULK, CONTENDED).contains(operation);
             case REDIS -> operation == KEYED || HAZELCAST.supports(operation);
             case JGROUPS -> operation == ADD;
         };
@@ -278,7 +279,8 @@ enum Product {
                 "-Djava.net.preferIPv4Stack=true",
                 "-Dlogback.configurationFile=" + bench.resolve("target/classes/logback.xml"),
                 "-cp",
-                target + "/classes:" + (this == BEFORE ? before() + "/chaos-tests/target/lib/*:" : "") + target + "/lib/*"));
+                target + "/classes:" + (this == BEFORE ? before() + "/chaos-tests/target/lib/*:" : "") + target
+                        + "/lib/*"));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
     }

@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 
 /** The secure cluster of all tests in this JVM. */
 final class Cluster {
-    static final HoldfastTestCluster NODES = HoldfastTestCluster.builder().secure(true).start();
+    static final HoldfastTestCluster NODES =
+            HoldfastTestCluster.builder().secure(true).start();
     static final HoldfastClient CLIENT = NODES.connect();
 
     static {
@@ -26,6 +27,7 @@ final class Cluster {
     }
 
     static void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(Polling.within(Duration.ofMinutes(1), condition::getAsBoolean)).isTrue();
+        assertThat(Polling.within(Duration.ofMinutes(1), condition::getAsBoolean))
+                .isTrue();
     }
 }

@@ -36,7 +36,8 @@ class LockRegistryIT {
         long token = registry.handle("a").token();
         assertThat(registry.obtain("a").tryLock(0, TimeUnit.SECONDS)).isTrue();
         assertThat(registry.handle("a").token()).isEqualTo(token);
-        assertThat(CompletableFuture.supplyAsync(registry.obtain("a")::tryLock).join()).isFalse();
+        assertThat(CompletableFuture.supplyAsync(registry.obtain("a")::tryLock).join())
+                .isFalse();
 
         registry.obtain("a").unlock();
         assertThat(isLocked("a")).isTrue();
@@ -76,10 +77,13 @@ class LockRegistryIT {
             int failed = Cluster.NODES.leader();
             Cluster.NODES.stopNode(failed);
             int next = Cluster.NODES.leader();
-            Cluster.await(() -> first.getContext().isLeader() || second.getContext().isLeader());
+            Cluster.await(
+                    () -> first.getContext().isLeader() || second.getContext().isLeader());
             Cluster.NODES.stopNode(next);
             Cluster.await(() -> events.size() % 2 == 0);
-            assertThat(one.sessionId()).as("the leader has not waited for the end of its session").isNotZero();
+            assertThat(one.sessionId())
+                    .as("the leader has not waited for the end of its session")
+                    .isNotZero();
             Cluster.NODES.restartNode(failed);
             Cluster.NODES.restartNode(next);
             Cluster.await(() -> events.size() % 2 == 1);
@@ -95,17 +99,18 @@ class LockRegistryIT {
 
     @SuppressWarnings("unchecked") // the registry has the raw type of Spring Integration 6
     private LockRegistryLeaderInitiator initiator(String id, HoldfastClient client) {
-        var initiator = new LockRegistryLeaderInitiator(new HoldfastLockRegistry(client, name), new DefaultCandidate(id, "leader") {
-            @Override
-            public void onGranted(Context context) {
-                events.add("+" + id);
-            }
+        var initiator = new LockRegistryLeaderInitiator(
+                new HoldfastLockRegistry(client, name), new DefaultCandidate(id, "leader") {
+                    @Override
+                    public void onGranted(Context context) {
+                        events.add("+" + id);
+                    }
 
-            @Override
-            public void onRevoked(Context context) {
-                events.add("-" + id);
-            }
-        });
+                    @Override
+                    public void onRevoked(Context context) {
+                        events.add("-" + id);
+                    }
+                });
         initiator.setHeartBeatMillis(50);
         initiator.start();
         return initiator;

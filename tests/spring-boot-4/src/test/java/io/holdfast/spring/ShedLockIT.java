@@ -2,7 +2,6 @@
 package io.holdfast.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
@@ -43,7 +42,8 @@ class ShedLockIT extends AbstractExtensibleLockProviderIntegrationTest {
 
     @Test
     void unlock_afterExpiry_keepsTheNextHold() throws InterruptedException {
-        SimpleLock expired = provider.lock(lockConfig("job", Duration.ZERO, Duration.ZERO)).orElseThrow();
+        SimpleLock expired =
+                provider.lock(lockConfig("job", Duration.ZERO, Duration.ZERO)).orElseThrow();
         Cluster.await(() -> provider.lock(lockConfig("job")).isPresent());
 
         expired.unlock();

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.errors.AuthenticationException;
-import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.spring.boot.HoldfastClientCustomizer;
 import io.micrometer.core.instrument.Gauge;
@@ -37,7 +36,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.integration.support.locks.LockRegistry;
-import org.springframework.util.ReflectionUtils;
 
 @Timeout(120)
 class StarterIT {
@@ -93,7 +91,10 @@ class StarterIT {
             LockHandle held = client.lock(lock).acquire();
 
             assertThat(held.lock().inspect().toString()).contains("billing", "h7");
-            assertThat(context.getBean(MeterRegistry.class).get("holdfast.client.calls").timers()).isNotEmpty();
+            assertThat(context.getBean(MeterRegistry.class)
+                            .get("holdfast.client.calls")
+                            .timers())
+                    .isNotEmpty();
             assertThat(context).hasSingleBean(LockRegistry.class).hasSingleBean(LockProvider.class);
             Object indicator = context.getBean("holdfastHealthIndicator");
             assertThat(health(indicator)).startsWith("UP").contains("CONNECTED");
@@ -108,7 +109,12 @@ class StarterIT {
 
     /** Uses reflection, because the two versions of Spring Boot have different types. */
     private static String health(Object indicator) throws ReflectiveOperationException {
-        return indicator.getClass().getInterfaces()[0].getMethod("health").invoke(indicator).toString();
+        return indicator
+                .getClass()
+                .getInterfaces()[0]
+                .getMethod("health")
+                .invoke(indicator)
+                .toString();
     }
 
     @Test
@@ -160,7 +166,9 @@ class StarterIT {
             try (InputStream in = file.openStream()) {
                 for (JsonNode property : new ObjectMapper().readTree(in).path("properties")) {
                     if (property.path("name").asText().startsWith("holdfast.")) {
-                        assertThat(property.path("description").asText()).as("%s", property).isNotEmpty();
+                        assertThat(property.path("description").asText())
+                                .as("%s", property)
+                                .isNotEmpty();
                         names.add("`" + property.path("name").asText() + "`");
                     }
                 }

@@ -54,7 +54,9 @@ public final class DriverMain {
             }
             case "recover" -> callers.recover(calls.of(Operation.PUT, 1).get(0));
             case "hold" ->
-                ((Driver.Pair) calls.driver().open(Operation.LOCK, words[1])).first().run();
+                ((Driver.Pair) calls.driver().open(Operation.LOCK, words[1]))
+                        .first()
+                        .run();
             case "lead" -> calls.driver().campaign(words[1]).first().run();
             default -> throw new IllegalArgumentException("unknown request: " + words[0]);
         }

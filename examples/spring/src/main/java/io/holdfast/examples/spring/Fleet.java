@@ -32,7 +32,8 @@ public class Fleet {
     @Scheduled(cron = "*/2 * * * * *")
     @SchedulerLock(name = "report", lockAtLeastFor = "1s")
     public void report() {
-        System.out.println(name + " writes the report of " + LocalTime.now(ZoneOffset.UTC).withNano(0));
+        System.out.println(
+                name + " writes the report of " + LocalTime.now(ZoneOffset.UTC).withNano(0));
     }
 
     @Bean

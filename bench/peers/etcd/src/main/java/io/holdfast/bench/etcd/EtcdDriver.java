@@ -82,8 +82,8 @@ public final class EtcdDriver implements Driver {
                         key,
                         WatchOption.builder().withRevision(next).build(),
                         response -> response.getEvents()
-                                .forEach(event ->
-                                        listener.accept(event.getKeyValue().getValue().getBytes())));
+                                .forEach(event -> listener.accept(
+                                        event.getKeyValue().getValue().getBytes())));
     }
 
     private Driver.Call transfer(ByteSequence from, ByteSequence to) throws Exception {

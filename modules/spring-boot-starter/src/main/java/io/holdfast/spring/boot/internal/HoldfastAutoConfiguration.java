@@ -34,7 +34,8 @@ public final class HoldfastAutoConfiguration {
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<HoldfastClientCustomizer> customizers) {
         HoldfastClientBuilder builder = HoldfastClient.builder();
-        HoldfastProperties.given(environment.getProperty("spring.application.name")).ifPresent(builder::clientName);
+        HoldfastProperties.given(environment.getProperty("spring.application.name"))
+                .ifPresent(builder::clientName);
         properties.applyTo(builder);
         Optional<String> bundle = HoldfastProperties.given(properties.ssl().bundle());
         if (Optional.ofNullable(properties.ssl().enabled()).orElse(bundle.isPresent())) {

@@ -37,11 +37,19 @@ import org.springframework.boot.convert.DurationUnit;
 @ConfigurationProperties(prefix = "holdfast", ignoreUnknownFields = false)
 public record HoldfastProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue({"127.0.0.1:4501", "127.0.0.1:4502", "127.0.0.1:4503"}) List<String> addresses,
+
+        @DefaultValue({"127.0.0.1:4501", "127.0.0.1:4502", "127.0.0.1:4503"})
+        List<String> addresses,
+
         @Nullable String clientName,
         @Nullable String hostName,
-        @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS) Duration ttl,
-        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS) Duration connectTimeout,
+
+        @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration ttl,
+
+        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration connectTimeout,
+
         @DefaultValue("65536") int maxQueuedCalls,
         @Nullable String user,
         @Nullable String password,
@@ -68,7 +76,10 @@ public record HoldfastProperties(
                 .insecure(insecure);
         given(clientName).ifPresent(builder::clientName);
         given(hostName).ifPresent(builder::hostName);
-        if (Stream.of(given(password), given(token), given(tokenFile)).flatMap(Optional::stream).count() > 1) {
+        if (Stream.of(given(password), given(token), given(tokenFile))
+                        .flatMap(Optional::stream)
+                        .count()
+                > 1) {
             throw new IllegalArgumentException(
                     "Set only one of holdfast.password, holdfast.token and holdfast.token-file.");
         }
