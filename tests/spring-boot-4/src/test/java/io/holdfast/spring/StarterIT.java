@@ -45,7 +45,8 @@ class StarterIT {
             .withUserConfiguration(Application.class)
             .withPropertyValues(
                     "spring.application.name=billing",
-                    "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.integration.IntegrationAutoConfiguration",
+                    "spring.autoconfigure.exclude="
+                            + "org.springframework.boot.autoconfigure.integration.IntegrationAutoConfiguration",
                     "holdfast.addresses=" + Cluster.NODES.connectString(),
                     "holdfast.ssl.bundle=app")
             .withPropertyValues(bundle("app"))

@@ -12,8 +12,8 @@ import org.springframework.integration.support.locks.LockRegistry;
  * <p>The locks are reentrant and fair. A thread holds a lock until it unlocks it or the session ends, so no task has to
  * renew it. A free lock leaves nothing behind. Keys are strings.
  *
- * <p>If a hold is lost, or in doubt because the cluster has not answered for the grace period, a repeated acquire throws
- * {@link org.springframework.dao.CannotAcquireLockException}, and the last {@code unlock} throws {@link
+ * <p>If a hold is lost, or in doubt because the cluster has not answered for the grace period, a repeated acquire
+ * throws {@link org.springframework.dao.CannotAcquireLockException}, and the last {@code unlock} throws {@link
  * java.util.ConcurrentModificationException}. Other failures cause the exceptions of the client.
  */
 @SuppressWarnings("rawtypes") // the interface has no type parameter in version 6

@@ -21,9 +21,9 @@ import org.springframework.dao.CannotAcquireLockException;
 /**
  * Holds that threads have in one registry. Thread-safe.
  *
- * <p>Spring's leader initiator confirms that it still leads by acquiring its lock again, and releases the lock before it
- * reports a loss. So a holder must not get a new grant in place of a lost one, and must not wait for a cluster that does
- * not answer: another instance may be elected meanwhile.
+ * <p>Spring's leader initiator confirms that it still leads by acquiring its lock again, and releases the lock before
+ * it reports a loss. So a holder must not get a new grant in place of a lost one, and must not wait for a cluster that
+ * does not answer: another instance may be elected meanwhile.
  */
 final class Holds {
     /** Interval at which a waiting holder checks its connection. */
