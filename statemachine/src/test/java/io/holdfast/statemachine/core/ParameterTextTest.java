@@ -44,7 +44,16 @@ class ParameterTextTest {
                             Parameters.newBuilder().setField(kind, of.build()).build()))
                     .isEqualTo("default parameters");
             for (FieldDescriptor field : kind.getMessageType().getFields()) {
-                if (!field.getName().equals(INITIAL)) {
+                if (field.getName().equals("each_key")) { // the parameters of an RLock, described like those
+                    for (FieldDescriptor part : field.getMessageType().getFields()) {
+                        Message.Builder each = of.newBuilderForField(field).setField(part, other(part));
+                        Message table = of.clone().setField(field, each.build()).build();
+                        assertThat(describe(Parameters.newBuilder()
+                                        .setField(kind, table)
+                                        .build()))
+                                .startsWith("parameters {" + part.getName() + ": ");
+                    }
+                } else if (!field.getName().equals(INITIAL)) {
                     Message.Builder one = of.clone().setField(field, other(field));
                     assertThat(describe(Parameters.newBuilder()
                                     .setField(kind, one.build())

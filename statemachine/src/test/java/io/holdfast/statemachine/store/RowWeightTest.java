@@ -16,7 +16,9 @@ import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.NameRow;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RowWeightTest {
@@ -79,7 +81,7 @@ class RowWeightTest {
     @Test
     void rowsOfAllTables_countTheirValues() {
         for (Table<?> table : Kinds.ALL.tables()) {
-            Message row = withNumbers(((Message) table.parse(new byte[0])).toBuilder());
+            Message row = withNumbers(((Message) table.parse(new byte[0])).toBuilder(), new HashSet<>());
             if (row != null && table != Tables.OBJECTS) { // it stores parameters without their initial values
                 assertThat(times(row)).as(table.name()).isGreaterThan(10);
             }
@@ -87,13 +89,16 @@ class RowWeightTest {
     }
 
     /** Returns the message with {@link #NUMBERS} in its first value, at any depth; null if it cannot have one. */
-    private static Message withNumbers(Message.Builder message) {
+    private static Message withNumbers(Message.Builder message, Set<Object> visited) {
         if (message instanceof Value.Builder) {
             return NUMBERS;
         }
+        if (!visited.add(message.getDescriptorForType())) { // a transaction contains commands
+            return null;
+        }
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             Message part = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                    ? withNumbers(message.newBuilderForField(field))
+                    ? withNumbers(message.newBuilderForField(field), visited)
                     : null;
             if (part != null) {
                 return message.setField(field, field.isRepeated() ? List.of(part) : part)
