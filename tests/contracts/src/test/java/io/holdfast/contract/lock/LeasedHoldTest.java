@@ -69,8 +69,8 @@ class LeasedHoldTest {
     void lateUnlock_doesNotReleaseTheGrantOfAnotherThread() throws Exception {
         SharedLock plain = shared.client().lock(shared.name());
         plain.withLease(SHORT).lock();
-        LockHandle next = CompletableFuture.supplyAsync(plain::acquireAsync, task -> new Thread(task).start())
-                .get()
+        LockHandle next = CompletableFuture.completedFuture(plain)
+                .thenComposeAsync(SharedLock::acquireAsync, task -> new Thread(task).start())
                 .get();
 
         assertThatThrownBy(plain::unlock).isInstanceOf(LeaseLostException.class);
