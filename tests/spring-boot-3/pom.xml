@@ -19,6 +19,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The classes of Spring have annotations whose libraries are optional. -->
     <lint>all,-processing,-classfile</lint>
+    <!-- The version that this Spring Boot chooses. -->
+    <micrometer.version>1.15.12</micrometer.version>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 /** The secure cluster of all tests in this JVM. */
 final class Cluster {
     static final HoldfastTestCluster NODES =
-            HoldfastTestCluster.builder().secure(true).start();
+            HoldfastTestCluster.builder().nodes(3).secure(true).start();
     static final HoldfastClient CLIENT = NODES.connect();
 
     static {

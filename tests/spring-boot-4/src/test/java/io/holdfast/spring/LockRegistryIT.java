@@ -21,6 +21,7 @@ import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 
 @Timeout(120)
+@SuppressWarnings("LockNotBeforeTry") // the tests release their locks step by step
 class LockRegistryIT {
     private final String name = Cluster.name();
     private final HoldfastLockRegistry registry = new HoldfastLockRegistry(Cluster.CLIENT, name);
