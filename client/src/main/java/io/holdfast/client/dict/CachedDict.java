@@ -52,8 +52,12 @@ public interface CachedDict<K, V> extends Map<K, V>, AutoCloseable {
     long revision();
 
     /**
-     * Returns how long ago the cache was last known to be current. This is about a second or less while the cluster is
-     * available. It does not include the time that the last message has spent in the network. Does not block.
+     * Returns an estimate of how long ago the cache was last current. This is about a second or less while the cluster
+     * is available. Does not block.
+     *
+     * <p>It is not an upper bound: it omits the time between the node's sending and this client's reading of the last
+     * message. So it is too low on a slow network, and while the cache works through messages that have waited, for
+     * example during a pause of this process. Call {@link #sync} before a read that must be current.
      */
     Duration age();
 

@@ -37,7 +37,7 @@ final class CacheUpdater<K, V> implements PushedWatch.Sink {
     private final Watches watches;
     private final OwnWrites ownWrites;
 
-    /** A value of {@link System#nanoTime} at which the dict had no change that the cache lacks. */
+    /** Estimate of the last {@link System#nanoTime} at which the dict had no change that the cache lacks. */
     private final AtomicLong currentAt = new AtomicLong(System.nanoTime());
 
     private volatile @Nullable PushedWatch watch;

@@ -11,6 +11,6 @@ import java.util.OptionalLong;
  * @param events empty for progress
  * @param revision the position of the watch after the batch
  * @param bytes the size with which the batch counts in its buffer
- * @param currentAt a value of {@link System#nanoTime} at which no later change existed, if one is known
+ * @param currentAt estimate of the last {@link System#nanoTime} at which no later change existed, if there is one
  */
 public record ReceivedBatch(List<WatchEvent> events, long revision, int bytes, OptionalLong currentAt) {}
