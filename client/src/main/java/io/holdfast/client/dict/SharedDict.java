@@ -128,6 +128,8 @@ public interface SharedDict<K, V> extends ConcurrentMap<K, V>, SharedObject, Gua
      *
      * @throws IllegalStateException if the dict has no name
      * @throws io.holdfast.client.errors.ResourceExhaustedException if the dict is too large for the cache
+     * @throws io.holdfast.client.errors.CompactedException if, three times in a row, the cluster has dropped changes
+     *     that were made while the dict was read
      */
     default CachedDict<K, V> cached(CacheOptions options) {
         throw new UnsupportedOperationException("cached");

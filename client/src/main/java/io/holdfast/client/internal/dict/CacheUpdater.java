@@ -30,6 +30,9 @@ final class CacheUpdater<K, V> implements PushedWatch.Sink {
     private static final Logger LOG = LoggerFactory.getLogger(CacheUpdater.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** Number of times that the first load reads the dict, if the history ends after each read. */
+    private static final int FIRST_LOADS = 3;
+
     final CacheState<K, V> state;
     private final DictSnapshot<K, V> dict;
     private final ObjectRef object;
@@ -55,11 +58,23 @@ final class CacheUpdater<K, V> implements PushedWatch.Sink {
     void start() {
         ownWrites.add(object, state); // first, so that each write is either in the state that is read, or recorded
         try {
-            load();
+            loadFirst();
         } catch (RuntimeException | Error e) {
             end(CacheState.reasonOf(e), false);
             throw e;
         }
+    }
+
+    private void loadFirst() {
+        for (int loads = 1; loads < FIRST_LOADS; loads++) {
+            try {
+                load();
+                return;
+            } catch (CompactedException e) {
+                LOG.debug("cache not loaded; trying again dict={}", object, e);
+            }
+        }
+        load();
     }
 
     private void load() {
