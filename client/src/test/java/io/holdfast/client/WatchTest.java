@@ -13,6 +13,7 @@ import io.holdfast.client.dict.EntryChange;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.ClusterUnavailableException;
+import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.ServerFaultException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.watch.ChangeBatch;
@@ -95,6 +96,38 @@ class WatchTest {
 
         assertThat(cluster.watchCalls.take().node()).isZero();
         assertThat(cluster.watchCalls.take().node()).isOne();
+    }
+
+    @Test
+    void failedNodeAndFullNode_endANewWatch() throws Exception {
+        Watch<Object, Object> watch = client.changes("a").watch();
+        cluster.watchCalls.take().out().onError(Status.UNAVAILABLE.asRuntimeException());
+        cluster.watchCalls.take().out().onNext(full());
+
+        assertThatThrownBy(watch::take).isInstanceOf(ResourceExhaustedException.class);
+    }
+
+    @Test
+    void failedNodeAndFullNode_letARunningWatchWait() throws Exception {
+        Watch<Object, Object> watch = client.changes("a").watch();
+        FakeWatches.Call first = cluster.watchCalls.take();
+        first.out().onNext(events(1001));
+        assertThat(watch.take().revision()).isEqualTo(1001);
+        FakeWatches.Call call = first;
+        while (call.node() == first.node()) {
+            call.out().onError(Status.UNAVAILABLE.asRuntimeException());
+            call = cluster.watchCalls.take();
+        }
+        call.out().onNext(full());
+
+        cluster.watchCalls.take().out().onNext(events(1002));
+        assertThat(watch.take().revision()).isEqualTo(1002);
+    }
+
+    private static WatchResponse full() {
+        return WatchResponse.newBuilder()
+                .setEnded(Refusal.newBuilder().setCode(RefusalCode.RESOURCE_EXHAUSTED))
+                .build();
     }
 
     @Test

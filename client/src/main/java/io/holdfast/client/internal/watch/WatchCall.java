@@ -68,7 +68,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Watc
                 .build());
     }
 
-    /** Returns whether the node has sent a message. */
+    /** Returns whether the node has sent a message other than a refusal. */
     boolean hasAnswered() {
         return hasAnswered;
     }
@@ -84,7 +84,9 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Watc
 
     @Override
     public void onMessage(WatchResponse message) {
-        hasAnswered = true;
+        if (!message.hasEnded()) {
+            hasAnswered = true;
+        }
         quietTicks.set(0);
         link.quietTicks.set(0);
         if (message.hasEnded() || message.getFragment().isEmpty()) {

@@ -54,6 +54,12 @@ final class WatchDriver implements WatchCall.Events {
 
     private int fullNodes;
 
+    /** The last refusal of a node with too many watches, in this round of the routes. */
+    private @Nullable Refusal full;
+
+    /** True after a node has served the watch. It then waits for nodes that fail, even if all others are full. */
+    private boolean wasServed;
+
     WatchDriver(Watches watches, WatchSpec spec, long after) {
         this.watches = watches;
         this.spec = spec;
@@ -76,6 +82,7 @@ final class WatchDriver implements WatchCall.Events {
         leave(false);
         attempt = 0;
         fullNodes = 0;
+        full = null;
         connect();
     }
 
@@ -132,10 +139,12 @@ final class WatchDriver implements WatchCall.Events {
         }
     }
 
-    /** Tries the next route, or pauses after the last one. */
+    /** Tries the next route, or pauses after the last one. A new watch ends instead if a node was full. */
     private void tryNext() {
         if (++attempt < watches.routes().size()) {
             connect();
+        } else if (full != null && !wasServed) {
+            end(full);
         } else {
             pauseTicks = 1 + ThreadLocalRandom.current().nextInt(MOST_PAUSE_TICKS);
             watches.feeds().doubt(spec.feed());
@@ -147,6 +156,7 @@ final class WatchDriver implements WatchCall.Events {
         WatchCall current = call;
         if (current != null) {
             call = null;
+            wasServed |= current.hasAnswered();
             current.cancel();
             watches.links().release(current.link, hasFailed);
         }
@@ -187,11 +197,16 @@ final class WatchDriver implements WatchCall.Events {
                 leave(false);
                 if (refusal.getCode() == RefusalCode.RESOURCE_EXHAUSTED
                         && ++fullNodes < watches.routes().size()) {
+                    full = refusal;
                     tryNext(); // the limit may be that of one node
                 } else {
-                    buffer.end(new WatchBuffer.End(() -> Refusals.exceptionFor(refusal), false), false);
+                    end(refusal);
                 }
             }
         });
+    }
+
+    private void end(Refusal refusal) {
+        buffer.end(new WatchBuffer.End(() -> Refusals.exceptionFor(refusal), false), false);
     }
 }
