@@ -5,6 +5,7 @@ import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.object.Guard;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -32,6 +33,9 @@ final class LockHold {
     private volatile long token;
     private volatile Phase phase = Phase.HELD;
     private volatile @Nullable String loss;
+
+    /** The thread that has acquired a lock that is not reentrant. */
+    private volatile @Nullable WeakReference<Thread> thread;
 
     /**
      * Creates the hold for a grant, without a handle.
@@ -109,10 +113,25 @@ final class LockHold {
 
     /**
      * Returns whether the hold has ended without a release, and the client may forget it. An {@code unlock} of a lock
-     * that is not reentrant needs its hold: without it, the call would release the grant of another thread.
+     * that is not reentrant needs its hold: without it, the call would release the grant of another thread. So such a
+     * hold stays as long as its thread lives.
      */
     boolean isForgettable(long now) {
-        return (reentrant && lease.isAbandoned(now)) || (!key.part().isEmpty() && isLost());
+        return (!isWaiting() && lease.isAbandoned(now) && (reentrant || hasThreadEnded()))
+                || (!key.part().isEmpty() && isLost());
+    }
+
+    void acquiredBy(Thread acquirer) {
+        thread = new WeakReference<>(acquirer);
+    }
+
+    private boolean hasThreadEnded() {
+        WeakReference<Thread> known = thread;
+        if (known == null) {
+            return false;
+        }
+        Thread acquirer = known.get();
+        return acquirer == null || !acquirer.isAlive();
     }
 
     /** Returns whether the owner may hold the lock, and has not begun to release its last hold. */

@@ -53,6 +53,9 @@ final class LockRequests {
         final HeldLocks holds = new HeldLocks(true);
     }
 
+    /** An owner whose acquires other threads send. */
+    private record Caller(long getAsLong, Thread thread) implements LongSupplier {}
+
     private LockRequests(
             ObjectRef object,
             String key,
@@ -94,8 +97,7 @@ final class LockRequests {
     }
 
     LockRequests ownedByCaller() {
-        long tag = owner();
-        return ownedBy(() -> tag);
+        return ownedBy(new Caller(owner(), Thread.currentThread()));
     }
 
     LockRequests forKey(String ofTable) {
@@ -195,6 +197,7 @@ final class LockRequests {
     private WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos, LongSupplier position) {
         long tag = owner();
         LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag).setLeaseNanos(leaseNanos);
+        Thread thread = owner instanceof Caller caller ? caller.thread() : Thread.currentThread();
         long begun = System.nanoTime();
         AtomicReference<@Nullable RemoteLockHandle> handle = new AtomicReference<>();
         return WaitCommand.of(
@@ -209,7 +212,11 @@ final class LockRequests {
                 })
                 .recordedBy((completion, session) -> {
                     if (completion.isGrant()) {
-                        handle.set(record(facade, tag, position, begun, completion.reply(), session));
+                        RemoteLockHandle granted = record(facade, tag, position, begun, completion.reply(), session);
+                        handle.set(granted);
+                        if (!reentrant) {
+                            granted.hold().acquiredBy(thread);
+                        }
                     }
                 });
     }
