@@ -2,6 +2,7 @@
 package io.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.election.Candidacy;
 import io.holdfast.client.election.Leadership;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -118,6 +120,31 @@ class ElectionRacesTest {
         resume();
 
         assertThat(won.get().isLeader()).isTrue();
+    }
+
+    @Test
+    void outcomeThatArrivesWhileSuspended_isResignedAfterTheTimeout() throws Exception {
+        suspend();
+
+        assertThat(election.tryCampaign("a", Duration.ofMillis(1))).isNull();
+        cluster.await(() -> !cluster.isLocked("e"));
+        assertThat(election.tryCampaignAsync("a", Duration.ZERO).get()).isNull();
+        cluster.await(() -> !cluster.isLocked("e"));
+    }
+
+    @Test
+    void outcomeThatArrivesWhileSuspended_isResignedAfterAnInterrupt() throws Exception {
+        suspend();
+        FutureTask<Leadership<String>> campaign = new FutureTask<>(() -> election.campaign("a"));
+        Thread thread = new Thread(campaign);
+        thread.start();
+        cluster.await(() -> List.copyOf(cluster.received).stream()
+                .anyMatch(command -> command.getElection().hasAwaitEnd()));
+
+        thread.interrupt();
+
+        assertThatThrownBy(campaign::get).hasCauseInstanceOf(InterruptedException.class);
+        cluster.await(() -> !cluster.isLocked("e"));
     }
 
     @Test

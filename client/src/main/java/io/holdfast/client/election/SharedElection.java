@@ -41,7 +41,10 @@ public interface SharedElection<V> extends SharedObject {
     /** Waits like {@link #campaign}, without blocking. Cancelling the future withdraws the candidate. */
     CompletableFuture<Leadership<V>> campaignAsync(V value);
 
-    /** Waits like {@link #campaign}, and returns null if the candidate has not won within the timeout. */
+    /**
+     * Waits like {@link #campaign}, and returns null if the candidate has not won within the timeout. If it has won,
+     * but the client is still suspended after the timeout, the method resigns and returns null.
+     */
     @Nullable
     Leadership<V> tryCampaign(V value, Duration timeout) throws InterruptedException;
 

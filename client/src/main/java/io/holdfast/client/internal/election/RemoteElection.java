@@ -41,6 +41,8 @@ import io.holdfast.protocol.v1.Value;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,11 +73,25 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
     }
 
     private @Nullable Leadership<V> campaign(V value, long timeoutNanos) throws InterruptedException {
+        BooleanSupplier isLate = lateAfter(timeoutNanos);
         RemoteLeadership<V> term = executor.await(campaignCommand(encode(value), timeoutNanos));
-        if (term != null) {
-            term.begin().join(); // like each wait for the cluster, it ends at the latest with the session
+        if (term == null) {
+            return null;
         }
-        return term;
+        try {
+            // Like each wait for the cluster, it ends at the latest with the session.
+            return term.begin(isLate).get() ? term : null;
+        } catch (InterruptedException e) {
+            term.giveBack();
+            throw e;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the future never fails", e);
+        }
+    }
+
+    private static BooleanSupplier lateAfter(long timeoutNanos) {
+        long start = System.nanoTime();
+        return () -> timeoutNanos != WaitCommand.UNBOUNDED && System.nanoTime() - start >= timeoutNanos;
     }
 
     @Override
@@ -92,6 +108,7 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
     /** Campaigns. A term that the future does not deliver, because it was cancelled for example, is resigned. */
     @SuppressWarnings({"FutureReturnValueIgnored", "NullAway"}) // the tasks do not throw; null stands for a timeout
     <T> CompletableFuture<T> campaignAsync(Value value, long timeoutNanos, Function<RemoteLeadership<V>, T> as) {
+        BooleanSupplier isLate = lateAfter(timeoutNanos);
         CompletableFuture<T> result = new CompletableFuture<>();
         CompletableFuture<@Nullable RemoteLeadership<V>> won =
                 executor.awaitAsync(campaignCommand(value, timeoutNanos));
@@ -102,7 +119,7 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
             } else if (term == null) {
                 result.complete(null);
             } else {
-                term.begin().thenRun(() -> deliver(term, as.apply(term), result));
+                term.begin(isLate).thenAccept(inTime -> deliver(term, inTime ? as.apply(term) : null, result));
             }
         });
         return result;

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
     private final SessionKeeper keeper;
     private final Session session;
     private final long token;
-    private final CompletableFuture<@Nullable Void> begun = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
     /** True after the cluster has answered a resignation. */
@@ -59,8 +60,11 @@ final class RemoteLeadership<V> implements Leadership<V> {
     /**
      * Begins to follow the term, and returns a future that completes when the term has begun or ended. The outcome of a
      * campaign may arrive before the first keep-alive of a new connection is answered. That must not end the term.
+     *
+     * @param isLate whether the campaign's timeout has passed; a term that cannot begin by then is resigned, and the
+     *     result is false
      */
-    CompletableFuture<@Nullable Void> begin() {
+    CompletableFuture<Boolean> begin(BooleanSupplier isLate) {
         ElectionCommand.Builder awaitEnd = ElectionCommand.newBuilder()
                 .setAwaitEnd(ElectionAwaitEnd.newBuilder().setToken(token));
         try {
@@ -68,7 +72,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
             CompletableFuture<Boolean> unused = executor.awaitAsync(WaitCommand.of(
                             WaitPolicy.SIGNAL, WaitCommand.UNBOUNDED, nanos -> {}, () -> election.command(awaitEnd))
                     .recordedBy((completion, of) -> end()));
-            check();
+            check(isLate);
         } catch (Throwable e) { // for example if memory is exhausted
             giveBack();
             throw e;
@@ -76,14 +80,17 @@ final class RemoteLeadership<V> implements Leadership<V> {
         return begun;
     }
 
-    private void check() {
+    private void check(BooleanSupplier isLate) {
         if (begun.isDone()) {
             boolean unused = isLeader();
         } else if (isConnected()) {
-            begun.complete(null);
+            begun.complete(true);
+        } else if (isLate.getAsBoolean()) {
+            begun.complete(false);
+            giveBack();
         }
         if (!ended.isDone()) {
-            keeper.later(this::check, CHECK_NANOS);
+            keeper.later(() -> check(isLate), CHECK_NANOS);
         }
     }
 
@@ -95,7 +102,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
     /** Ends the term in this client. */
     void end() {
         ended.complete(null);
-        begun.complete(null);
+        begun.complete(true);
     }
 
     /** Runs a task when the term has ended in this client. */
