@@ -110,6 +110,16 @@ class ElectionRacesTest {
     }
 
     @Test
+    void suspensionBetweenTwoChecks_endsTheTerm() throws Exception {
+        Leadership<String> term = election.campaign("a");
+
+        suspend();
+        resume();
+
+        assertThat(term.isLeader()).isFalse();
+    }
+
+    @Test
     void outcomeThatArrivesWhileSuspended_beginsTheTermOnlyWhenConnected() throws Exception {
         suspend();
         CompletableFuture<Leadership<String>> won = election.campaignAsync("a");

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One term. Only the outcome of the client's own campaign creates it, and nothing revives it. It begins when the
- * session is first seen as connected, and ends when it is next seen in another state.
+ * session is first seen as connected, and ends with the next suspension, however short.
  *
  * <p>Its futures complete in any thread of the client, so their tasks must not block or run code of the application.
  */
@@ -48,6 +48,9 @@ final class RemoteLeadership<V> implements Leadership<V> {
 
     /** True after the cluster has answered a resignation. */
     private volatile boolean resigned;
+
+    /** {@link Session#lateAnswers} at the beginning of the term. */
+    private volatile long lateAnswers;
 
     RemoteLeadership(RemoteElection<V> election, CommandExecutor executor, Session session, long token) {
         this.election = election;
@@ -84,6 +87,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
         if (begun.isDone()) {
             boolean unused = isLeader();
         } else if (isConnected()) {
+            lateAnswers = session.lateAnswers();
             begun.complete(true);
         } else if (isLate.getAsBoolean()) {
             begun.complete(false);
@@ -123,7 +127,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
 
     @Override
     public boolean isLeader() {
-        if (!isConnected()) {
+        if (!isConnected() || session.lateAnswers() != lateAnswers) {
             end();
         }
         return !ended.isDone();

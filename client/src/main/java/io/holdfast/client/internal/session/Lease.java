@@ -20,6 +20,7 @@ final class Lease {
     private volatile long graceNanos;
     private volatile long validFrom;
     private volatile boolean lost;
+    private volatile long lateAnswers;
     private long lastNonce;
 
     private record Sent(long nonce, long at) {}
@@ -57,8 +58,12 @@ final class Lease {
 
     /** Handles the answer to a keep-alive. Extends the lease, unless it was lost before. */
     synchronized void answered(long nonce, long now) {
-        if (state(now) == SessionState.LOST) {
+        SessionState before = state(now);
+        if (before == SessionState.LOST) {
             return;
+        }
+        if (before == SessionState.SUSPENDED) {
+            lateAnswers++; // first, so that a thread which sees the new state also sees this number
         }
         while (!unanswered.isEmpty() && unanswered.getFirst().nonce() <= nonce) {
             Sent sent = unanswered.removeFirst();
@@ -66,6 +71,11 @@ final class Lease {
                 validFrom = sent.at();
             }
         }
+    }
+
+    /** Returns the number of answers that have arrived during a suspension. */
+    long lateAnswers() {
+        return lateAnswers;
     }
 
     void lose() {

@@ -77,6 +77,12 @@ public final class Session {
         return current == null ? SessionState.LOST : current.state(nanoTime.getAsLong());
     }
 
+    /** Returns a number that grows before a suspension ends. Read it after {@link #state}, to miss no suspension. */
+    public long lateAnswers() {
+        Lease current = lease;
+        return current == null ? 0 : current.lateAnswers();
+    }
+
     /** Returns the number of the session in the cluster, or 0 if it is not open yet. */
     public long id() {
         SessionKey current = key;

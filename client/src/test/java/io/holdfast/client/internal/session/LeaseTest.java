@@ -37,6 +37,15 @@ class LeaseTest {
     }
 
     @Test
+    void suspensionThatNobodyHasSeen_isCounted() {
+        lease.answered(lease.sending(1_010), 1_019);
+        assertThat(lease.lateAnswers()).isZero();
+        lease.answered(lease.sending(1_029), 1_030);
+        assertThat(lease.state(1_030)).isEqualTo(CONNECTED);
+        assertThat(lease.lateAnswers()).isOne();
+    }
+
+    @Test
     void answerAfterTheEnd_doesNotBringItBack() {
         long nonce = lease.sending(1_099);
         lease.answered(nonce, 1_100);
