@@ -71,7 +71,10 @@ class RecordedSchemaTest {
     /** Returns what is wrong with the declaration of an element; an empty string if nothing is. */
     private static String problem(Element element) {
         String name = "The " + element.name();
-        int since = element.since();
+        // A field of an answer may be older than the transactions that store answers.
+        int since = element.since() == ClusterVersions.FIRST
+                ? element.since()
+                : Math.max(element.since(), element.enclosingSince());
         if (since == ClusterVersions.FIRST) {
             int version = Math.max(UNMARKED, element.enclosingSince());
             return version > ClusterVersions.LATEST || RECORDED.get(version).contains(element.name())

@@ -44,7 +44,8 @@ class ParameterTextTest {
                             Parameters.newBuilder().setField(kind, of.build()).build()))
                     .isEqualTo("default parameters");
             for (FieldDescriptor field : kind.getMessageType().getFields()) {
-                if (field.getName().equals("each_key")) { // the parameters of an RLock, described like those
+                if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && field.getMessageType().getName().equals("RLockParameters")) { // described by its fields
                     for (FieldDescriptor part : field.getMessageType().getFields()) {
                         Message.Builder each = of.newBuilderForField(field).setField(part, other(part));
                         Message table = of.clone().setField(field, each.build()).build();

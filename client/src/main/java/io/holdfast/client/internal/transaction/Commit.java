@@ -22,7 +22,6 @@ import io.holdfast.protocol.v1.TransactionReply;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -43,7 +42,7 @@ final class Commit {
     private final List<StepRun<?>> runs;
 
     /** The grants whose end has begun, by their identities. */
-    private final Map<Object, Grant> grants = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Object, Grant> grants = new IdentityHashMap<>(0);
 
     private volatile boolean isRecorded;
 

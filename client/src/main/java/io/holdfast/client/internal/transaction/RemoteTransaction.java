@@ -85,6 +85,7 @@ public final class RemoteTransaction implements Transaction {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // it does not infer the nullable type of the method reference
     public TransactionResult commit() {
         return Objects.requireNonNull(newCommit().send(executor, conditions, CommandExecutor::awaitUninterruptibly));
     }
