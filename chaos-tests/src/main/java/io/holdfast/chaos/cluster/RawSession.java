@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 /** Session that stays with one node, whatever happens to that node. It sends no keep-alives. One thread sends. */
 public final class RawSession implements StreamObserver<ServerFrame>, AutoCloseable {
 
-    private static final long TTL_MILLIS = 60_000;
+    /** TTL of a session unless the caller chooses one. It outlasts each fault. */
+    public static final Duration LONG_TTL = Duration.ofMinutes(1);
 
     private final ManagedChannel channel;
     private final StreamObserver<ClientFrame> out;
@@ -37,13 +38,17 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
 
     /** Begins to open a session. Closing the session also closes the channel. */
     public RawSession(ManagedChannel channel) {
+        this(channel, LONG_TTL);
+    }
+
+    private RawSession(ManagedChannel channel, Duration ttl) {
         this.channel = channel;
         out = SessionsGrpc.newStub(channel).connect(this);
         out.onNext(ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setVersion(Limits.PROTOCOL_VERSION)
                         .setClientName("raw")
-                        .setTtlMillis(TTL_MILLIS))
+                        .setTtlMillis(ttl.toMillis()))
                 .build());
     }
 
@@ -54,8 +59,13 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
 
     /** Returns a session with the first node that opens one. Commas separate the addresses. */
     public static Optional<RawSession> atLeader(String addresses) {
+        return atLeader(addresses, LONG_TTL);
+    }
+
+    /** Returns a session like {@link #atLeader(String)}, with this TTL. */
+    public static Optional<RawSession> atLeader(String addresses, Duration ttl) {
         for (String address : addresses.split(",", -1)) {
-            RawSession session = new RawSession(channel(address.strip()));
+            RawSession session = new RawSession(channel(address.strip()), ttl);
             if (session.awaitWelcome(Duration.ofSeconds(1))) {
                 return Optional.of(session);
             }

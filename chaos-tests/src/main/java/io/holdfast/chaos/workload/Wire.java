@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,11 @@ final class Wire implements AutoCloseable {
     private long queries;
 
     Wire(Trial trial) {
-        session = RawSession.atLeader(trial.worker().program().addresses()).orElseThrow(Wire::lost);
+        this(trial, RawSession.LONG_TTL);
+    }
+
+    Wire(Trial trial, Duration ttl) {
+        session = RawSession.atLeader(trial.worker().program().addresses(), ttl).orElseThrow(Wire::lost);
     }
 
     /** Returns the text of a request to an object. */
