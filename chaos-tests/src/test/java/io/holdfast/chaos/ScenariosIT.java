@@ -72,6 +72,7 @@ class ScenariosIT {
     }
 
     @Test
+    @Tag("nightly")
     void pauses_leaveTheLockToTheNextSessionOfItsHolder() throws Exception {
         Duration ttl = Duration.ofSeconds(2);
         requireValid(Scenarios.pauses(SEED, 1, ttl, ttl, LivenessChecker.BOUND), "replica");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * namespaces.
  */
 @Timeout(300)
+@Tag("nightly")
 class ResetLinksIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final long RESET_MILLIS = 1_000;
@@ -35,7 +36,6 @@ class ResetLinksIT {
     }
 
     @Test
-    @Tag("nightly")
     void resetLinksForTwoMinutes_writesGoOn() throws IOException {
         assertThat(run(40, 60))
                 .as("longest time without an acknowledged write, in ms")

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Grows, repairs and shrinks one cluster under load. A kill interrupts each kind of change, which is then repeated. */
 @Timeout(900)
+@Tag("nightly")
 class MembersIT {
     private final ProcessCluster cluster =
             ProcessCluster.prepare(ClusterPlan.of(5).shortLived());

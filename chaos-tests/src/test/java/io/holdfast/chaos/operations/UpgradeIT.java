@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Restarts all nodes under load, from the first cluster version to the latest, and reloads the log of one. */
 @Timeout(600)
+@Tag("nightly")
 class UpgradeIT {
     @Test
     void rollingRestart_failsNoCall_andRaisesTheVersionAfterTheLastNode() throws IOException {

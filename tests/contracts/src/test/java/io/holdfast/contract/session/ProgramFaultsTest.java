@@ -50,7 +50,7 @@ class ProgramFaultsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("nightly")
     void stackOverflow_inACallOfAnyKind_leavesTheSessionAndEveryObjectWhole() throws Exception {
         String name = shared.name();
         try (HoldfastClient client = shared.cluster().connect()) {
