@@ -96,6 +96,8 @@ import org.jspecify.annotations.Nullable;
  * call that has seen its effect.
  */
 public final class HoldfastClient extends ObjectFactory implements AutoCloseable {
+    // The file is long because it documents the entry point. Its methods delegate to the internal packages.
+
     private final NettyChannels channels;
     private final SessionKeeper keeper;
     private final StaleReads staleReads;

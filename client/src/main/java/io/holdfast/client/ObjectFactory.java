@@ -78,6 +78,8 @@ import org.jspecify.annotations.Nullable;
  * HoldfastClient#drop} for its lifetime.
  */
 public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjects {
+    // The file is long because it is the one list of all kinds, and each has several short overloads.
+
     // This file is long because it is the only list of the kinds, with every way to obtain an object. Each method
     // only delegates.
     ObjectFactory() {}
