@@ -15,23 +15,28 @@ import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.Call.ResultSize;
 import io.holdfast.statemachine.array.ArrayMachine;
+import io.holdfast.statemachine.array.ArrayQueryHandler;
 import io.holdfast.statemachine.barrier.BarrierMachine;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.KindRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.dict.DictMachine;
+import io.holdfast.statemachine.dict.DictQueryHandler;
 import io.holdfast.statemachine.event.EventMachine;
 import io.holdfast.statemachine.latch.LatchMachine;
 import io.holdfast.statemachine.list.ListMachine;
+import io.holdfast.statemachine.list.ListQueryHandler;
 import io.holdfast.statemachine.lock.ConditionMachine;
 import io.holdfast.statemachine.lock.ElectionMachine;
 import io.holdfast.statemachine.lock.LockMachine;
 import io.holdfast.statemachine.lock.LockTableMachine;
 import io.holdfast.statemachine.lock.ReadWriteLockMachine;
 import io.holdfast.statemachine.namespace.NamespaceMachine;
+import io.holdfast.statemachine.namespace.NamespaceQueryHandler;
 import io.holdfast.statemachine.queue.QueueMachine;
 import io.holdfast.statemachine.ratelimiter.RateLimiterMachine;
 import io.holdfast.statemachine.semaphore.SemaphoreMachine;
@@ -41,6 +46,7 @@ import io.holdfast.statemachine.value.ValueMachine;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Registers every kind of object. Each switch has a case per kind and no default, so that the compiler asks for a new
@@ -262,6 +268,39 @@ public final class Kinds implements KindRegistry {
                 var it = query.getArray();
                 yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> array.answer(context, it));
             }
+        };
+    }
+
+    /** Returns whether a command may be a step of a transaction. */
+    static boolean isStep(Command command) {
+        return switch (command.getOperationCase()) {
+            case DICT, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH, RATE_LIMITER -> true;
+            case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
+            case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
+            case CONDITION, BARRIER, ELECTION -> false;
+            case OPEN, CREATE, DELETE, EXPIRE, DROP, CANCEL, TRANSACTION, SUBSCRIBE, REFUSED, OPERATION_NOT_SET ->
+                false;
+        };
+    }
+
+    /** Returns how a condition reads the answer to a query; null if the query may be neither a condition nor a step. */
+    static Conditions.@Nullable Reading reading(Query query) {
+        return switch (query.getQuestionCase()) {
+            case INSPECT, NAMES, OPEN_CURSOR, CLOSE_CURSOR, QUESTION_NOT_SET, ELECTION -> null;
+            case EVENT ->
+                (answer, ofRevision) -> Conditions.of(answer.getEvent().getSet());
+            case LATCH ->
+                (answer, ofRevision) -> Conditions.of(answer.getLatch().getCount());
+            case QUEUE ->
+                query.getQueue().hasSize()
+                        ? (answer, ofRevision) ->
+                                Conditions.of(answer.getQueue().getSize())
+                        : null;
+            case VALUE -> (answer, ofRevision) -> answer.getValue().getValue();
+            case DICT -> DictQueryHandler.reading(query.getDict());
+            case LIST -> ListQueryHandler.reading(query.getList());
+            case NAMESPACE -> NamespaceQueryHandler.reading(query.getNamespace());
+            case ARRAY -> ArrayQueryHandler.reading(query.getArray());
         };
     }
 

@@ -27,33 +27,6 @@ final class TransactionCalls {
         this.kinds = kinds;
     }
 
-    /** Returns whether a command may be a step. A kind offers steps with a case here. */
-    private static boolean isStep(Command command) {
-        return switch (command.getOperationCase()) {
-            case DICT, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH, RATE_LIMITER -> true;
-            case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
-            case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
-            default -> false;
-        };
-    }
-
-    /** Returns whether a query may be a step or a condition. {@code Conditions} must know its answer. */
-    private static boolean isStep(Query query) {
-        return switch (query.getQuestionCase()) {
-            case VALUE, EVENT, LATCH -> true;
-            case DICT ->
-                query.getDict().hasGet()
-                        || query.getDict().hasContainsKey()
-                        || query.getDict().hasSize();
-            case NAMESPACE ->
-                query.getNamespace().hasGet() || query.getNamespace().hasContains();
-            case ARRAY -> query.getArray().hasGet() || query.getArray().hasLength();
-            case LIST -> query.getList().hasGet() || query.getList().hasSize();
-            case QUEUE -> query.getQueue().hasSize();
-            default -> false;
-        };
-    }
-
     /**
      * Describes a transaction. Its operation is its length, so that the gateway estimates transactions of different
      * lengths separately. It uses the objects of all conditions and of both branches.
@@ -70,7 +43,8 @@ final class TransactionCalls {
                     condition,
                     condition.hasHeld()
                             ? null
-                            : calls.use(kinds.describe(condition.getComparison().getQuery()))));
+                            : calls.use(kinds.describe(condition.getComparison().getQuery())),
+                    Kinds.reading(condition.getComparison().getQuery())));
         }
         List<Step> then = calls.steps(transaction.getThenList(), 1);
         List<Step> otherwise = calls.steps(transaction.getOtherwiseList(), 1 + then.size());
@@ -132,11 +106,11 @@ final class TransactionCalls {
         Command command = step.getCommand();
         return step.hasQuery()
                 ? isValid(step.getQuery())
-                : isStep(command) && command.getSequence() == 0 && command.getAcknowledgedCount() == 0;
+                : Kinds.isStep(command) && command.getSequence() == 0 && command.getAcknowledgedCount() == 0;
     }
 
     private static boolean isValid(Query query) {
-        return isStep(query) && query.getId() == 0 && query.getCursor() == 0;
+        return Kinds.reading(query) != null && query.getId() == 0 && query.getCursor() == 0;
     }
 
     private static @Nullable String problem(TransactionCondition condition) {

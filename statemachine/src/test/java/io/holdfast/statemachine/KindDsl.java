@@ -6,6 +6,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Commands and replies of one kind, as scripts write them: {@code lock.acquire L 5s}. Each kind has one in its package.
@@ -18,4 +19,12 @@ public interface KindDsl {
 
     /** Returns the text of a reply of the kind. */
     String reply(Script script, Reply reply);
+
+    /**
+     * Returns the queries that scripts can name in transactions. Each is in protobuf's text format, with places for the
+     * id of the object and for an argument.
+     */
+    default Map<String, String> queries() {
+        return Map.of();
+    }
 }

@@ -31,24 +31,9 @@ import java.util.stream.Collectors;
 public final class TransactionDsl {
     private static final List<String> OPERATORS = List.of("=", "!=", "<", "<=", ">", ">=");
 
-    /** Queries in protobuf's text format, with the id of the object and the argument. */
-    private static final Map<String, String> QUERIES = Map.ofEntries(
-            Map.entry("dict.get", "dict { object: %d get { key { %s } } }"),
-            Map.entry("dict.revision", "dict { object: %d get { key { %s } } }"),
-            Map.entry("dict.has", "dict { object: %d contains_key { key { %s } } }"),
-            Map.entry("dict.size", "dict { object: %d size {} }"),
-            Map.entry("dict.page", "dict { object: %d page { limit: 1 } }"),
-            Map.entry("value.get", "value { object: %d get {} }"),
-            Map.entry("namespace.get", "namespace { object: %d get { name: '%s' } }"),
-            Map.entry("namespace.has", "namespace { object: %d contains { name: '%s' } }"),
-            Map.entry("array.get", "array { object: %d get { index: %s } }"),
-            Map.entry("array.length", "array { object: %d length {} }"),
-            Map.entry("list.get", "list { object: %d get { index: %s } }"),
-            Map.entry("list.size", "list { object: %d size {} }"),
-            Map.entry("list.version", "list { object: %d size {} }"),
-            Map.entry("queue.size", "queue { object: %d size {} }"),
-            Map.entry("event.isSet", "event { object: %d is_set {} }"),
-            Map.entry("latch.count", "latch { object: %d get_count {} }"));
+    private static final Map<String, String> QUERIES = KindClasses.find("Dsl", KindDsl.class).values().stream()
+            .flatMap(kind -> kind.queries().entrySet().stream())
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private TransactionDsl() {}
 

@@ -225,4 +225,9 @@ public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
                 .setLength(array.length())
                 .setFirst(array.codec().decode(array.chunks().read(first))));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

@@ -9,13 +9,16 @@ import io.holdfast.protocol.v1.ArrayGetRange;
 import io.holdfast.protocol.v1.ArrayPage;
 import io.holdfast.protocol.v1.ArrayQuery;
 import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.ArrayRow;
 import io.holdfast.statemachine.values.Selection;
+import org.jspecify.annotations.Nullable;
 
 /** Answers queries for arrays. */
-final class ArrayQueryHandler {
+public final class ArrayQueryHandler {
     private ArrayQueryHandler() {}
 
     static Answer.Builder answer(ReadContext context, ArrayRow row, ArrayQuery query) {
@@ -51,5 +54,16 @@ final class ArrayQueryHandler {
 
     private static Answer.Builder answer(ArrayAnswer.Builder answer) {
         return Answer.newBuilder().setArray(answer);
+    }
+
+    /** Returns how a condition reads the answer; null if a transaction cannot contain the query. */
+    public static Conditions.@Nullable Reading reading(ArrayQuery query) {
+        return query.hasGet() || query.hasLength() ? ArrayQueryHandler::observed : null;
+    }
+
+    private static Value observed(Answer.Builder answer, boolean ofRevision) {
+        return answer.getArray().hasValue()
+                ? answer.getArray().getValue()
+                : Conditions.of(answer.getArray().getLength());
     }
 }

@@ -263,4 +263,9 @@ public final class BarrierMachine extends TypedMachine<BarrierRow, BarrierComman
     private BarrierRow current(ApplyContext context, ObjectId object) {
         return RoundRestoration.current(context, object, require(context.rows(), object));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

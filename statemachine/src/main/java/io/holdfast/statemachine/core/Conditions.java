@@ -4,11 +4,6 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Comparison;
 import io.holdfast.protocol.v1.Comparison.Operator;
-import io.holdfast.protocol.v1.DictAnswer;
-import io.holdfast.protocol.v1.DictFound;
-import io.holdfast.protocol.v1.ListAnswer;
-import io.holdfast.protocol.v1.ListExtent;
-import io.holdfast.protocol.v1.NamespaceAnswer;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.values.ValueRules;
@@ -21,6 +16,14 @@ public final class Conditions {
 
     /** Exponent of the least positive real. */
     private static final int LEAST_EXPONENT = Double.MIN_EXPONENT - FRACTION_BITS;
+
+    /** Finds the value that a condition compares in the answer to a query. */
+    @FunctionalInterface
+    public interface Reading {
+        /** Returns the value, or its revision if the condition asks for that; null if it is absent. */
+        @Nullable
+        Value of(Answer.Builder answer, boolean ofRevision);
+    }
 
     private Conditions() {}
 
@@ -39,47 +42,6 @@ public final class Conditions {
         return problem == null && isOrdering(comparison) && !isNumber(comparison.getOperand())
                 ? "only numbers have an order"
                 : problem;
-    }
-
-    /** Returns the answer as the comparison sees it; null if it is absent. */
-    static @Nullable Value observed(Comparison comparison, Answer.Builder answer) {
-        return switch (answer.getAnswerCase()) {
-            case DICT -> observed(answer.getDict(), comparison.getOfRevision());
-            case LIST -> observed(answer.getList(), comparison.getOfRevision());
-            case NAMESPACE -> observed(answer.getNamespace());
-            case ARRAY ->
-                answer.getArray().hasValue()
-                        ? answer.getArray().getValue()
-                        : of(answer.getArray().getLength());
-            case VALUE -> answer.getValue().getValue();
-            case QUEUE -> of(answer.getQueue().getSize());
-            case EVENT -> of(answer.getEvent().getSet());
-            case LATCH -> of(answer.getLatch().getCount());
-            default -> throw new IllegalStateException("no condition compares an answer " + answer.getAnswerCase());
-        };
-    }
-
-    private static @Nullable Value observed(DictAnswer answer, boolean ofRevision) {
-        if (!answer.hasFound()) {
-            return answer.hasSize() ? of(answer.getSize()) : of(answer.getContains());
-        }
-        DictFound found = answer.getFound();
-        if (!found.hasValue()) {
-            return null;
-        }
-        return ofRevision ? of(found.getRevision()) : found.getValue();
-    }
-
-    private static Value observed(ListAnswer answer, boolean ofRevision) {
-        ListExtent extent = answer.getExtent();
-        return answer.hasValue() ? answer.getValue() : of(ofRevision ? extent.getVersion() : extent.getSize());
-    }
-
-    private static @Nullable Value observed(NamespaceAnswer answer) {
-        if (answer.hasContains()) {
-            return of(answer.getContains());
-        }
-        return answer.getFound().hasValue() ? answer.getFound().getValue() : null;
     }
 
     /** Returns whether the comparison cannot be applied to the answer. */
@@ -140,11 +102,13 @@ public final class Conditions {
         return value.hasInteger() || value.hasReal() || value.hasBigInteger();
     }
 
-    private static Value of(long number) {
+    /** Returns a number as a condition compares it. */
+    public static Value of(long number) {
         return Value.newBuilder().setInteger(number).build();
     }
 
-    private static Value of(boolean truth) {
+    /** Returns a truth value as a condition compares it. */
+    public static Value of(boolean truth) {
         return Value.newBuilder().setBoolean(truth).build();
     }
 }

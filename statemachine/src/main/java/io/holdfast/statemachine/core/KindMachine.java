@@ -66,6 +66,14 @@ public interface KindMachine {
         return false;
     }
 
+    /**
+     * Returns whether the name of an object may have a time to live. That needs a kind that grants nothing exclusive:
+     * if a held lock expired and was opened again, it would have two holders.
+     */
+    default boolean mayExpire() {
+        return false;
+    }
+
     /** Returns the tables that the package of the kind declares. It may also return some of {@code Tables}. */
     default List<Table<?>> tables() {
         return List.of();

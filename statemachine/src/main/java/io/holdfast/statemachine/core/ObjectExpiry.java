@@ -9,8 +9,6 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.rows.NameRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Tables;
-import java.util.EnumSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,18 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectExpiry {
     /** Ticket of the timer. Kinds use 0, and no revision reaches this number. */
     static final long TICKET = Long.MAX_VALUE;
-
-    /** Kinds that grant nothing exclusive. If a held lock expired and was opened again, it would have two holders. */
-    private static final Set<Kind> KINDS = EnumSet.of(
-            Kind.KIND_VALUE,
-            Kind.KIND_DICT,
-            Kind.KIND_QUEUE,
-            Kind.KIND_LIST,
-            Kind.KIND_NAMESPACE,
-            Kind.KIND_ARRAY,
-            Kind.KIND_EVENT,
-            Kind.KIND_LATCH,
-            Kind.KIND_BARRIER);
 
     private final ApplyContext context;
 
@@ -75,7 +61,7 @@ public final class ObjectExpiry {
                     "The time to live is out of range: " + Long.toUnsignedString(ttlNanos)
                             + ". Use 1 to 2^63-1 nanoseconds.");
         }
-        return KINDS.contains(kind)
+        return context.machine(kind).mayExpire()
                 ? null
                 : CommandOutcome.refused(
                         RefusalCode.INVALID_ARGUMENT,

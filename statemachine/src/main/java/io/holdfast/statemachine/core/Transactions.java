@@ -39,9 +39,12 @@ public final class Transactions {
      * Condition of a transaction.
      *
      * @param query null if the condition tests a token
+     * @param reading null if the query is
      */
     public record Test(
-            TransactionCondition condition, @Nullable Call<ReadContext, Answer.Builder> query) {}
+            TransactionCondition condition,
+            @Nullable Call<ReadContext, Answer.Builder> query,
+            Conditions.@Nullable Reading reading) {}
 
     /**
      * Step of a transaction, with either a command or a query.
@@ -104,7 +107,8 @@ public final class Transactions {
             if (answer.hasRefused()) {
                 return prefixed("Condition " + (i + 1), answer.getRefused().toBuilder());
             }
-            Value observed = Conditions.observed(condition.getComparison(), answer);
+            Value observed = Objects.requireNonNull(tests.get(i).reading())
+                    .of(answer, condition.getComparison().getOfRevision());
             if (Conditions.isWrongType(condition.getComparison(), observed)) {
                 return CommandOutcome.refused(
                         RefusalCode.WRONG_TYPE,

@@ -330,4 +330,9 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         DictInspection.Builder state = DictInspection.newBuilder().setSize(dict.getSize());
         inspection.setDict(dict.getBound() == 0 ? state : state.setBoundEntries(dict.getBound()));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

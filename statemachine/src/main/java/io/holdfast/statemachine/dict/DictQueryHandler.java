@@ -14,6 +14,7 @@ import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.DictEntryRow;
@@ -28,7 +29,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers queries for dicts. */
-final class DictQueryHandler {
+public final class DictQueryHandler {
     /** Rows that are read at once while a page is filled. */
     private static final int CHUNK_ROWS = 100;
     /** Maximum number of entries of a page, even if the query allows more: each needs a read, which delays the log. */
@@ -185,5 +186,22 @@ final class DictQueryHandler {
 
     private static Answer.Builder answer(DictAnswer.Builder answer) {
         return Answer.newBuilder().setDict(answer);
+    }
+
+    /** Returns how a condition reads the answer; null if a transaction cannot contain the query. */
+    public static Conditions.@Nullable Reading reading(DictQuery query) {
+        return query.hasGet() || query.hasContainsKey() || query.hasSize() ? DictQueryHandler::observed : null;
+    }
+
+    private static @Nullable Value observed(Answer.Builder answer, boolean ofRevision) {
+        DictAnswer dict = answer.getDict();
+        if (!dict.hasFound()) {
+            return dict.hasSize() ? Conditions.of(dict.getSize()) : Conditions.of(dict.getContains());
+        }
+        DictFound found = dict.getFound();
+        if (!found.hasValue()) {
+            return null;
+        }
+        return ofRevision ? Conditions.of(found.getRevision()) : found.getValue();
     }
 }

@@ -105,4 +105,9 @@ public final class EventMachine extends BroadcastMachine<EventRow, EventCommand>
     protected long wokenTo(EventRow event) {
         return event.getWokenTo();
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

@@ -147,4 +147,9 @@ public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand>
     protected long wokenTo(LatchRow latch) {
         return latch.getWokenTo();
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

@@ -252,4 +252,9 @@ public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
     protected void inspect(ReadContext context, ObjectId object, ListRow list, Inspection.Builder inspection) {
         inspection.setList(ListInspection.newBuilder().setSize(list.getSize()).setBytes(list.getBytes()));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

@@ -15,6 +15,7 @@ import io.holdfast.protocol.v1.ListQuery;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Slice;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.list.ListNodes.Leaf;
@@ -23,9 +24,10 @@ import io.holdfast.statemachine.values.Selection;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Answers queries for lists. An answer reads at most one page of elements, and the rest of the last leaf. */
-final class ListQueryHandler {
+public final class ListQueryHandler {
     private static final Leaf NONE = new Leaf(0, List.of());
 
     private ListQueryHandler() {}
@@ -181,5 +183,16 @@ final class ListQueryHandler {
 
     private static Answer.Builder answer(ListAnswer.Builder answer) {
         return Answer.newBuilder().setList(answer);
+    }
+
+    /** Returns how a condition reads the answer; null if a transaction cannot contain the query. */
+    public static Conditions.@Nullable Reading reading(ListQuery query) {
+        return query.hasGet() || query.hasSize() ? ListQueryHandler::observed : null;
+    }
+
+    private static Value observed(Answer.Builder answer, boolean ofRevision) {
+        ListAnswer list = answer.getList();
+        ListExtent extent = list.getExtent();
+        return list.hasValue() ? list.getValue() : Conditions.of(ofRevision ? extent.getVersion() : extent.getSize());
     }
 }

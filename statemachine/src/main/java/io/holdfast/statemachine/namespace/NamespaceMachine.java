@@ -114,4 +114,9 @@ public final class NamespaceMachine extends TypedMachine<NamespaceRow, Namespace
             ReadContext context, ObjectId object, NamespaceRow namespace, Inspection.Builder inspection) {
         inspection.setNamespace(NamespaceInspection.newBuilder().setSize(namespace.getSize()));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

@@ -11,6 +11,8 @@ import io.holdfast.protocol.v1.NamespacePage;
 import io.holdfast.protocol.v1.NamespaceQuery;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.NamespaceAttributeRow;
@@ -23,7 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers queries for namespaces. */
-final class NamespaceQueryHandler {
+public final class NamespaceQueryHandler {
     /** Rows that are read at once while a page is filled. */
     private static final int CHUNK_ROWS = 100;
 
@@ -106,5 +108,18 @@ final class NamespaceQueryHandler {
 
     private static Answer.Builder answer(NamespaceAnswer.Builder answer) {
         return Answer.newBuilder().setNamespace(answer);
+    }
+
+    /** Returns how a condition reads the answer; null if a transaction cannot contain the query. */
+    public static Conditions.@Nullable Reading reading(NamespaceQuery query) {
+        return query.hasGet() || query.hasContains() ? NamespaceQueryHandler::observed : null;
+    }
+
+    private static @Nullable Value observed(Answer.Builder answer, boolean ofRevision) {
+        NamespaceAnswer namespace = answer.getNamespace();
+        if (namespace.hasContains()) {
+            return Conditions.of(namespace.getContains());
+        }
+        return namespace.getFound().hasValue() ? namespace.getFound().getValue() : null;
     }
 }

@@ -403,4 +403,9 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
     protected void inspect(ReadContext context, ObjectId object, QueueRow queue, Inspection.Builder inspection) {
         inspection.setQueue(QueueQueryHandler.inspect(context, object, queue));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

@@ -122,4 +122,9 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
     protected void inspect(ReadContext context, ObjectId object, ValueRow cell, Inspection.Builder inspection) {
         inspection.setValue(ValueInspection.newBuilder().setValue(cell.getValue()));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

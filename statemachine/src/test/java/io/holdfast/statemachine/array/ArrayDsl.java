@@ -21,6 +21,7 @@ import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.TestValues;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 
 /**
  * {@code open A array i 5}, {@code open A array i 3 [1,2,3]} (the length 0: as many as are given); {@code array.set A 0
@@ -178,5 +179,14 @@ public final class ArrayDsl implements KindDsl {
 
     private static Command.Builder of(ObjectId array, ArrayCommand.Builder command) {
         return Command.newBuilder().setArray(command.setObject(array.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of(
+                "array.get",
+                "array { object: %d get { index: %s } }",
+                "array.length",
+                "array { object: %d length {} }");
     }
 }

@@ -152,4 +152,19 @@ public final class ArrayGenerator implements KindGenerator {
         }
         return cells.build();
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasArray();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("array.get", "array.length");
+    }
 }

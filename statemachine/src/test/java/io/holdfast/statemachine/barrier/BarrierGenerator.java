@@ -83,4 +83,9 @@ public final class BarrierGenerator implements KindGenerator {
             default -> await(random, object, null);
         };
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
 }

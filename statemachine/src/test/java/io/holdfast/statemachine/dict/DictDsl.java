@@ -19,6 +19,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.List;
+import java.util.Map;
 
 /**
  * {@code open D dict}, {@code dict.put D k v}, {@code dict.putIfAbsent D k v}, {@code dict.remove D k [expected]},
@@ -161,5 +162,20 @@ public final class DictDsl implements KindDsl {
 
     private static Command.Builder of(ObjectId dict, DictCommand.Builder command) {
         return Command.newBuilder().setDict(command.setObject(dict.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of(
+                "dict.get",
+                "dict { object: %d get { key { %s } } }",
+                "dict.revision",
+                "dict { object: %d get { key { %s } } }",
+                "dict.has",
+                "dict { object: %d contains_key { key { %s } } }",
+                "dict.size",
+                "dict { object: %d size {} }",
+                "dict.page",
+                "dict { object: %d page { limit: 1 } }");
     }
 }

@@ -18,6 +18,7 @@ import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Generates dicts and their commands. */
 public final class DictGenerator implements KindGenerator {
@@ -142,5 +143,25 @@ public final class DictGenerator implements KindGenerator {
             case 11, 12, 13, 14 -> DictDsl.putIfAbsent(dict, key, value(random, world));
             default -> DictDsl.put(dict, key, value(random, world));
         };
+    }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasDict();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("dict.get", "dict.get", "dict.revision", "dict.has", "dict.size");
+    }
+
+    @Override
+    public Object watchedAtCreation() {
+        return Map.of();
     }
 }

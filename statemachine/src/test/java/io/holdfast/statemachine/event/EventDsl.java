@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.List;
+import java.util.Map;
 
 /** {@code open E event}, {@code event.set E}, {@code event.clear E}, {@code event.wait E [timeout]}. */
 public final class EventDsl implements KindDsl {
@@ -59,5 +60,10 @@ public final class EventDsl implements KindDsl {
 
     private static Command.Builder of(ObjectId event, EventCommand.Builder command) {
         return Command.newBuilder().setEvent(command.setObject(event.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of("event.isSet", "event { object: %d is_set {} }");
     }
 }

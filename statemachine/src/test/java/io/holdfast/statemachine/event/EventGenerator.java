@@ -72,4 +72,24 @@ public final class EventGenerator implements KindGenerator {
         long event = rare.open("rare/event", "event {}");
         rare.done("event { object: " + event + " wait { timeout_nanos: 0 owner_tag: 1 } }");
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasEvent();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("event.isSet");
+    }
+
+    @Override
+    public Object watchedAtCreation() {
+        return false;
+    }
 }

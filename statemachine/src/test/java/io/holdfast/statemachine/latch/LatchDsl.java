@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Script commands: {@code open L latch 2}, {@code latch.down L}, {@code latch.set L 3}, {@code latch.wait L [timeout]}.
@@ -67,5 +68,10 @@ public final class LatchDsl implements KindDsl {
 
     private static Command.Builder of(long latch, LatchCommand.Builder command) {
         return Command.newBuilder().setLatch(command.setObject(latch));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of("latch.count", "latch { object: %d get_count {} }");
     }
 }

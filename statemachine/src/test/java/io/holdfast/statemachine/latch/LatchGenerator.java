@@ -74,5 +74,26 @@ public final class LatchGenerator implements KindGenerator {
     public void appendRare(RareOperations rare) {
         long latch = rare.open("rare/latch", "latch { count: 1 }");
         rare.done("latch { object: " + latch + " wait { timeout_nanos: 0 owner_tag: 1 } }");
+        rare.done("transaction { then { query { latch { object: " + latch + " get_count {} } } } }");
+    }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasLatch();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("latch.count");
+    }
+
+    @Override
+    public Object watchedAtCreation() {
+        return "reported by the next event";
     }
 }

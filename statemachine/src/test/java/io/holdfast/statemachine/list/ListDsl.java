@@ -28,6 +28,7 @@ import io.holdfast.statemachine.Script;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 
 /**
  * {@code open L list}, {@code list.extend L v…}, {@code list.insert L i v…}, {@code list.add L i v…} (exactly there),
@@ -182,5 +183,16 @@ public final class ListDsl implements KindDsl {
 
     public static Command.Builder of(ObjectId list, ListCommand.Builder command) {
         return Command.newBuilder().setList(command.setObject(list.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of(
+                "list.get",
+                "list { object: %d get { index: %s } }",
+                "list.size",
+                "list { object: %d size {} }",
+                "list.version",
+                "list { object: %d size {} }");
     }
 }

@@ -181,4 +181,19 @@ public final class ListGenerator implements KindGenerator {
     private static List<Integer> bits(SeededRandom random, int size) {
         return IntStream.range(0, size).mapToObj(i -> random.oneIn(8) ? 0 : 1).toList();
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasList();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("list.get", "list.size", "list.version");
+    }
 }

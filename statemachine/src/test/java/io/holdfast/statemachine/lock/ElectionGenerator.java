@@ -89,4 +89,9 @@ public final class ElectionGenerator implements KindGenerator {
         rare.done(election + " resign { " + token + " } }");
         rare.done(election + " await_end { " + token + " } }");
     }
+
+    @Override
+    public Object watchedAtCreation() {
+        return List.of();
+    }
 }

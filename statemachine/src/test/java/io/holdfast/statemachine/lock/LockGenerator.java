@@ -88,4 +88,14 @@ public final class LockGenerator implements KindGenerator {
     public Command.Builder command(SeededRandom random, long object, long session, WorldModel world) {
         return RandomLockCommands.any(random, object, session, world);
     }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasLock() && !command.getLock().hasForceRelease();
+    }
+
+    @Override
+    public Object watchedAtCreation() {
+        return List.of();
+    }
 }

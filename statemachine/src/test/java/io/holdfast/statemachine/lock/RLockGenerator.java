@@ -61,4 +61,9 @@ public final class RLockGenerator implements KindGenerator {
     public Command.Builder command(SeededRandom random, long object, long session, WorldModel world) {
         return RandomLockCommands.any(random, object, session, world);
     }
+
+    @Override
+    public Object watchedAtCreation() {
+        return List.of();
+    }
 }

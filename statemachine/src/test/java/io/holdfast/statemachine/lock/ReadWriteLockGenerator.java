@@ -65,4 +65,9 @@ public final class ReadWriteLockGenerator implements KindGenerator {
         rare.done(read + "acquire { owner_tag: 1 } }");
         rare.done(read + "acquire { owner_tag: 2 lease_nanos: 1 } }");
     }
+
+    @Override
+    public Object watchedAtCreation() {
+        return List.of();
+    }
 }

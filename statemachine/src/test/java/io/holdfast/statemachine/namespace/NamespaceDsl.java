@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.List;
+import java.util.Map;
 
 /** {@code open N namespace}, {@code namespace.set N name v}, {@code namespace.delete N name}. */
 public final class NamespaceDsl implements KindDsl {
@@ -55,5 +56,14 @@ public final class NamespaceDsl implements KindDsl {
 
     private static Command.Builder of(ObjectId namespace, NamespaceCommand.Builder command) {
         return Command.newBuilder().setNamespace(command.setObject(namespace.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of(
+                "namespace.get",
+                "namespace { object: %d get { name: '%s' } }",
+                "namespace.has",
+                "namespace { object: %d contains { name: '%s' } }");
     }
 }

@@ -14,6 +14,7 @@ import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.List;
+import java.util.Map;
 
 /** Generates namespaces and their commands. */
 public final class NamespaceGenerator implements KindGenerator {
@@ -62,5 +63,25 @@ public final class NamespaceGenerator implements KindGenerator {
         return random.oneIn(3)
                 ? NamespaceDsl.delete(namespace, name(random))
                 : NamespaceDsl.set(namespace, name(random), value(random, world));
+    }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasNamespace();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("namespace.get", "namespace.has");
+    }
+
+    @Override
+    public Object watchedAtCreation() {
+        return Map.of();
     }
 }

@@ -25,6 +25,7 @@ import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -207,5 +208,10 @@ public final class QueueDsl implements KindDsl {
 
     private static Command.Builder of(ObjectId queue, QueueCommand.Builder command) {
         return Command.newBuilder().setQueue(command.setObject(queue.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of("queue.size", "queue { object: %d size {} }");
     }
 }

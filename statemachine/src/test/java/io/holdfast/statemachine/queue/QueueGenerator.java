@@ -251,4 +251,19 @@ public final class QueueGenerator implements KindGenerator {
         }
         return ids.subList(0, Math.min(ids.size(), random.oneIn(2) ? 1 : SETTLED_AT_ONCE));
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasQueue() && !command.getQueue().hasGet();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("queue.size");
+    }
 }

@@ -49,4 +49,9 @@ public final class RateLimiterGenerator implements KindGenerator {
         long limiter = rare.open("rare/limiter", "rate_limiter { permits: 1 period_nanos: 86400000000000 burst: 2 }");
         rare.done("rate_limiter { object: " + limiter + " reserve { key: 'key' permits: 1 max_delay_nanos: 1 } }");
     }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasRateLimiter();
+    }
 }

@@ -106,4 +106,9 @@ public final class SemaphoreGenerator implements KindGenerator {
         rare.done("semaphore { object: " + semaphore + " acquire { permits: 1 owner_tag: 1 } }");
         rare.done("semaphore { object: " + semaphore + " release { permits: 1 } }");
     }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasSemaphore();
+    }
 }

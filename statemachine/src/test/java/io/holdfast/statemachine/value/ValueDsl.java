@@ -16,6 +16,7 @@ import io.holdfast.protocol.v1.ValueSet;
 import io.holdfast.statemachine.KindDsl;
 import io.holdfast.statemachine.Script;
 import java.util.List;
+import java.util.Map;
 
 /**
  * {@code open V value i 0}, {@code value.set V 1}, {@code value.cas V 1 2}, {@code value.getAdd V 1}, {@code
@@ -87,5 +88,10 @@ public final class ValueDsl implements KindDsl {
 
     private static Command.Builder of(ObjectId cell, ValueCommand.Builder command) {
         return Command.newBuilder().setValue(command.setObject(cell.value()));
+    }
+
+    @Override
+    public Map<String, String> queries() {
+        return Map.of("value.get", "value { object: %d get {} }");
     }
 }

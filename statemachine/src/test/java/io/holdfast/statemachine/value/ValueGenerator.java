@@ -81,4 +81,24 @@ public final class ValueGenerator implements KindGenerator {
             default -> ValueDsl.addAndGet(cell, TestValues.integer(random.between(1, 3)));
         };
     }
+
+    @Override
+    public boolean mayExpire() {
+        return true;
+    }
+
+    @Override
+    public boolean isStep(Command.Builder command) {
+        return command.hasValue();
+    }
+
+    @Override
+    public List<String> reads() {
+        return List.of("value.get");
+    }
+
+    @Override
+    public Object watchedAtCreation() {
+        return "reported by the next event";
+    }
 }

@@ -110,7 +110,10 @@ final class EventMirror {
     private void apply(WatchEvent event) {
         unless(world.feeds.covers(event.getName()), Invariant.EVENTS, "%s has no feed", event);
         if (event.hasCreated()) {
-            Copy created = new Copy(event.getObject(), event.getKind(), initial(event.getKind()));
+            Copy created = new Copy(
+                    event.getObject(),
+                    event.getKind(),
+                    KindGenerators.of(event.getKind()).watchedAtCreation());
             unless(copies.put(event.getName(), created) == null, Invariant.EVENTS, "%s, but it exists", event);
             return;
         }
@@ -121,16 +124,6 @@ final class EventMirror {
         } else if (copy.state != null) {
             copy.state = after(copy.state, event);
         }
-    }
-
-    private static @Nullable Object initial(Kind kind) {
-        return switch (kind) {
-            case KIND_DICT, KIND_NAMESPACE -> Map.of();
-            case KIND_EVENT -> false;
-            case KIND_LOCK, KIND_RLOCK, KIND_READ_WRITE_LOCK, KIND_ELECTION -> List.of();
-            case KIND_VALUE, KIND_LATCH -> "reported by the next event";
-            default -> null;
-        };
     }
 
     private static @Nullable Object after(Object before, WatchEvent event) {

@@ -5,15 +5,11 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ExpireObject;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.RefusalCode;
-import java.util.Set;
 
 /** Times to live of the names in the model of a world. */
 final class ExpiryModel {
     /** Order of the alarms, which is also their ticket. */
     static final long ORDER = Long.MAX_VALUE;
-
-    private static final Set<String> KINDS =
-            Set.of("VALUE", "DICT", "QUEUE", "LIST", "NAMESPACE", "ARRAY", "EVENT", "LATCH", "BARRIER");
 
     private final WorldModel world;
 
@@ -32,7 +28,7 @@ final class ExpiryModel {
     }
 
     static boolean isValid(Kind kind, long ttl) {
-        return ttl > 0 && KINDS.contains(kind.name().substring("KIND_".length()));
+        return ttl > 0 && KindGenerators.of(kind).mayExpire();
     }
 
     void apply(ExpireObject expire) {

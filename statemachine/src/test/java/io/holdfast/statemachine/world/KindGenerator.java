@@ -61,6 +61,26 @@ public interface KindGenerator {
         return List.of();
     }
 
+    /** Returns whether the name of an object may have a time to live. */
+    default boolean mayExpire() {
+        return false;
+    }
+
+    /** Returns whether the command is one of this kind that a transaction may contain. */
+    default boolean isStep(Command.Builder command) {
+        return false;
+    }
+
+    /** Returns the queries of random transactions, by their names in {@code KindDsl.queries}. */
+    default List<String> reads() {
+        return List.of();
+    }
+
+    /** Returns {@link ObjectModel#watched} as the event of a creation implies it; null if no event reports it. */
+    default @Nullable Object watchedAtCreation() {
+        return null;
+    }
+
     /** Appends commands to a recording with the fields that random commands never set. */
     default void appendRare(RareOperations rare) {}
 }

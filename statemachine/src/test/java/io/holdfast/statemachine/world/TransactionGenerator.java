@@ -22,16 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Generates transactions from the commands that the generators of the kinds return. */
 record TransactionGenerator(SeededRandom random, WorldModel world, Supplier<Command.Builder> commands) {
-    private static final Map<Kind, List<String>> QUERIES = Map.of(
-            Kind.KIND_DICT, List.of("dict.get", "dict.get", "dict.revision", "dict.has", "dict.size"),
-            Kind.KIND_VALUE, List.of("value.get"),
-            Kind.KIND_NAMESPACE, List.of("namespace.get", "namespace.has"),
-            Kind.KIND_ARRAY, List.of("array.get", "array.length"),
-            Kind.KIND_LIST, List.of("list.get", "list.size", "list.version"),
-            Kind.KIND_QUEUE, List.of("queue.size"),
-            Kind.KIND_EVENT, List.of("event.isSet"),
-            Kind.KIND_LATCH, List.of("latch.count"));
-
     /** Query with the name that {@link TransactionDsl} has for it. */
     private record Read(String name, Query query, @Nullable ObjectModel object) {
         boolean isOfRevision() {
@@ -86,13 +76,13 @@ record TransactionGenerator(SeededRandom random, WorldModel world, Supplier<Comm
 
     private Read read() {
         List<ObjectModel> readable = world.objects().stream()
-                .filter(each -> QUERIES.containsKey(each.kind))
+                .filter(each -> !KindGenerators.of(each.kind).reads().isEmpty())
                 .toList();
         if (readable.isEmpty() || random.oneIn(40)) { // probably missing, or of another kind
             return new Read("queue.size", TransactionDsl.query("queue.size", world.liveObject(random), ""), null);
         }
         ObjectModel object = random.pick(readable);
-        String name = random.pick(QUERIES.get(object.kind));
+        String name = random.pick(KindGenerators.of(object.kind).reads());
         String argument = switch (object.kind) {
             case KIND_DICT -> random.pick(List.of("integer: 1", "integer: 2", "integer: 3", "text: '1'"));
             case KIND_NAMESPACE -> random.pick(List.of("a", "b"));
@@ -116,7 +106,7 @@ record TransactionGenerator(SeededRandom random, WorldModel world, Supplier<Comm
         return current == null ? comparison.clearOperand() : comparison.setOperand(current);
     }
 
-    /** Appends a transaction with each field and each query to a recording. */
+    /** Appends a transaction with each field to a recording. Other kinds append their queries themselves. */
     static void appendRare(RareOperations rare) {
         long lock = rare.open("rare/tx/lock", "lock {}");
         String guard = "{ lock: " + lock + " token: "
@@ -131,8 +121,7 @@ record TransactionGenerator(SeededRandom random, WorldModel world, Supplier<Comm
                 Kind.KIND_ARRAY, rare.open("rare/tx/array", "array { typecode: 'q' length: 1 }"),
                 Kind.KIND_LIST, list,
                 Kind.KIND_QUEUE, rare.open("rare/tx/queue", "queue {}"),
-                Kind.KIND_EVENT, rare.open("rare/tx/event", "event {}"),
-                Kind.KIND_LATCH, rare.open("rare/tx/latch", "latch {}")));
+                Kind.KIND_EVENT, rare.open("rare/tx/event", "event {}")));
         StringBuilder parts = new StringBuilder("conditions { held " + guard + " }");
         String version = "query { list { object: " + list + " size {} } } of_revision: true operand { integer: 1 }";
         for (String operator : List.of("NOT_EQUAL", "GREATER", "AT_LEAST", "AT_MOST", "LESS")) {
@@ -141,7 +130,7 @@ record TransactionGenerator(SeededRandom random, WorldModel world, Supplier<Comm
         String put = "{ discard_result: true command { guards " + guard + " dict { object: " + dict
                 + " put { key { integer: 1 } value { integer: 2 } } } } }";
         parts.append(" then " + put + " otherwise " + put);
-        objects.forEach((kind, object) -> QUERIES.get(kind).forEach(name -> {
+        objects.forEach((kind, object) -> KindGenerators.of(kind).reads().forEach(name -> {
             String argument = kind == Kind.KIND_DICT ? "integer: 1" : kind == Kind.KIND_NAMESPACE ? "a" : "0";
             Query query = TransactionDsl.query(name, object, argument);
             parts.append(" otherwise { query { " + TextFormat.printer().printToString(query) + " } }");

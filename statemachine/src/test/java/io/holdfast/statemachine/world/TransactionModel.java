@@ -47,17 +47,7 @@ final class TransactionModel {
     }
 
     static boolean isStep(Command.Builder command) {
-        return command.hasDict()
-                || command.hasValue()
-                || command.hasNamespace()
-                || command.hasArray()
-                || command.hasList()
-                || command.hasSemaphore()
-                || command.hasEvent()
-                || command.hasLatch()
-                || command.hasRateLimiter()
-                || (command.hasQueue() && !command.getQueue().hasGet())
-                || (command.hasLock() && !command.getLock().hasForceRelease());
+        return KindGenerators.all().stream().anyMatch(kind -> kind.isStep(command));
     }
 
     void apply(Transaction transaction) {
