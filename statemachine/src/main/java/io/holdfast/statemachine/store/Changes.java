@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes of the entry that is being applied, which are not in the store yet.
  *
- * <p>Each command reads and changes some of its rows several times, so reads use a hash map. A sorted set of the keys
- * defines the order of every iteration.
+ * <p>Each command reads and changes some of its rows several times, so reads use a hash map. A sorted map with the same
+ * slots defines the order of every iteration.
  */
 final class Changes {
     /**
@@ -28,30 +28,43 @@ final class Changes {
      */
     record Change(@Nullable MessageLite row, boolean isNew) {}
 
-    private final TreeSet<Key> keys = new TreeSet<>();
+    /** Holds the last change of a row for both maps, so that a further change updates neither. */
+    private static final class Slot {
+        Change change;
+
+        Slot(Change change) {
+            this.change = change;
+        }
+    }
+
+    private final TreeMap<Key, Slot> sorted = new TreeMap<>();
     /** Replaced after each entry, because to clear a map that was large once takes long. */
-    private Map<Key, Change> changes = new LinkedHashMap<>();
+    private Map<Key, Slot> changes = new LinkedHashMap<>();
 
     /** Returns the change of a row; null if it was not changed. */
     @Nullable
     Change get(Key key) {
-        return changes.get(key);
+        Slot slot = changes.get(key);
+        return slot == null ? null : slot.change;
     }
 
     /** Returns the change of a row that was changed. */
     Change require(Key key) {
-        return Objects.requireNonNull(changes.get(key));
+        return Objects.requireNonNull(get(key));
     }
 
     /** Sets the change of a row, and returns the previous one; null if there was none. */
     @Nullable
     Change put(Key key, Change change) {
-        Change before = changes.put(key, change);
-        if (before == null) {
-            keys.add(key);
-        } else if (before.isNew() != change.isNew()) { // only the first change of a row refers to the store
-            changes.put(key, new Change(change.row(), before.isNew()));
+        Slot added = new Slot(change);
+        Slot slot = changes.putIfAbsent(key, added);
+        if (slot == null) {
+            sorted.put(key, added);
+            return null;
         }
+        Change before = slot.change;
+        // Only the first change of a row refers to the store.
+        slot.change = before.isNew() == change.isNew() ? change : new Change(change.row(), before.isNew());
         return before;
     }
 
@@ -59,38 +72,36 @@ final class Changes {
     void restore(Key key, @Nullable Change before) {
         if (before == null) {
             changes.remove(key);
-            keys.remove(key);
+            sorted.remove(key);
         } else {
-            changes.put(key, before);
+            Objects.requireNonNull(changes.get(key)).change = before;
         }
     }
 
     /** Returns the keys of changes from {@code from} (inclusive) to {@code to} (exclusive), in order. */
     Iterator<Key> keys(Key from, Key to) {
-        return keys.subSet(from, to).iterator();
+        return sorted.subMap(from, to).keySet().iterator();
     }
 
     /** Returns the greatest changed key below {@code end}; null if there is none. */
     @Nullable
     Key lower(Key end) {
-        return keys.lower(end);
+        return sorted.lowerKey(end);
     }
 
     int size() {
-        return keys.size();
+        return sorted.size();
     }
 
     /** Passes each change to the consumer, in the order of the keys. */
     void forEach(BiConsumer<Key, Change> to) {
-        for (Key key : keys) {
-            to.accept(key, require(key));
-        }
+        sorted.forEach((key, slot) -> to.accept(key, slot.change));
     }
 
     /** Returns an action that adds the current changes to other ones. Later changes do not affect it. */
     Consumer<Changes> copy() {
         List<Key> changed = new ArrayList<>(changes.keySet());
-        List<Change> rows = new ArrayList<>(changes.values());
+        List<Change> rows = changes.values().stream().map(slot -> slot.change).toList();
         return other -> {
             for (int i = 0; i < changed.size(); i++) {
                 other.put(changed.get(i), rows.get(i));
@@ -99,7 +110,7 @@ final class Changes {
     }
 
     void clear() {
-        keys.clear();
+        sorted.clear();
         changes = new LinkedHashMap<>();
     }
 }

@@ -68,6 +68,8 @@ public final class RocksStore implements Store {
     private static final long BLOCK_BYTES = 16L << 10;
 
     private static final int FILES_OF_A_CHECKPOINT = 16;
+    /** Upper bound on the header of a write batch, and on that of each of its records. */
+    private static final int BATCH_OVERHEAD_BYTES = 12;
 
     static {
         RocksLibrary.load();
@@ -168,7 +170,7 @@ public final class RocksStore implements Store {
 
     @Override
     public void write(List<Change> changes) {
-        try (WriteBatch batch = new WriteBatch()) {
+        try (WriteBatch batch = new WriteBatch(reservedBytes(changes))) {
             boolean removes = false;
             for (Change change : changes) {
                 byte[] value = change.value();
@@ -186,6 +188,16 @@ public final class RocksStore implements Store {
         } catch (RocksDBException e) {
             throw new StoreException("cannot write to the store: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the size of a batch with these changes. A batch that grows copies its contents several times. */
+    private static int reservedBytes(List<Change> changes) {
+        long bytes = BATCH_OVERHEAD_BYTES;
+        for (Change change : changes) {
+            byte[] value = change.value();
+            bytes += BATCH_OVERHEAD_BYTES + change.key().length + (value == null ? 0L : value.length);
+        }
+        return (int) Math.min(bytes, Integer.MAX_VALUE);
     }
 
     @Override
