@@ -81,7 +81,9 @@ public final class Sessions {
      */
     public void addHolding(SessionId session, ObjectId object) {
         Key key = Tables.HOLDINGS.key(session.value(), object.value());
-        if (context.rows().get(Tables.HOLDINGS, key) == null) {
+        // The id of a new key of a lock table is the current revision. A read of the store would miss all caches.
+        boolean isNewId = context.isInCommand() && object.value() == context.revision();
+        if (isNewId ? !context.rows().hasNew(key) : context.rows().get(Tables.HOLDINGS, key) == null) {
             context.rows().insertUnread(Tables.HOLDINGS, key, HoldingRow.getDefaultInstance());
             count(session, key, +1);
         }

@@ -157,6 +157,16 @@ public final class Rows implements View {
         return counted(table, find(table, key, false));
     }
 
+    /**
+     * Returns whether this entry has written a row that the store certainly lacks. It counts as much work as {@link
+     * #get} of a small row, but does not ask the store.
+     */
+    public boolean hasNew(Key key) {
+        work++;
+        Changes.Change change = changes.get(key);
+        return change != null && change.row() != null;
+    }
+
     private <R extends MessageLite> @Nullable R counted(Table<R> table, @Nullable R row) {
         work += row == null ? 1 : readWork(row, countedBytes(table, row.getSerializedSize()));
         return row;
