@@ -10,6 +10,7 @@ import io.holdfast.client.TlsOptions;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.client.watch.Change;
 import io.holdfast.server.remote.TrialAccess;
 import io.holdfast.server.tls.TrialCertificates;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ public final class HoldfastDriver implements Driver {
                 yield reads(dict.cached());
             }
             case MAP -> reads(entries());
-            case WATCHED, WATCH, WATCH100, FANOUT, HANDOVER ->
+            case WATCHED, FOLLOWED, WATCH, WATCH100, FANOUT, HANDOVER ->
                 throw new UnsupportedOperationException(operation + " needs several clients");
         };
     }
@@ -97,6 +98,11 @@ public final class HoldfastDriver implements Driver {
         client.dict(name, String.class, byte[].class)
                 .changes()
                 .listen(batch -> batch.forEach(change -> listener.accept(Objects.requireNonNull(change.value()))));
+    }
+
+    @Override
+    public void follow(String prefix) {
+        client.changesUnder(prefix).listen(batch -> batch.forEach(Change::value));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.holdfast.bench.driver.Operation.BULK;
 import static io.holdfast.bench.driver.Operation.CACHED;
 import static io.holdfast.bench.driver.Operation.CONTENDED;
 import static io.holdfast.bench.driver.Operation.FANOUT;
+import static io.holdfast.bench.driver.Operation.FOLLOWED;
 import static io.holdfast.bench.driver.Operation.KEYED;
 import static io.holdfast.bench.driver.Operation.LOCK;
 import static io.holdfast.bench.driver.Operation.MAP;
@@ -90,7 +91,10 @@ enum Product {
         }
     },
 
-    BASE("compare.HoldfastDriver", 3, "the same cluster, with lock for keyed, put for watched, and map for cached") {
+    BASE(
+            "compare.HoldfastDriver",
+            3,
+            "the same cluster, with lock for keyed, put for watched and followed, and map for cached") {
         @Override
         ProcessBuilder node(Layout at, int node) throws IOException {
             return HOLDFAST.node(at, node);
@@ -229,7 +233,8 @@ enum Product {
         return switch (this) {
             case HOLDFAST, TLS, AUTH, BEFORE -> true;
             case BASE -> operation.base() != operation;
-            case ZOOKEEPER -> !Set.of(BULK, TRANSFER, FANOUT, CACHED, MAP).contains(operation);
+            case ZOOKEEPER ->
+                !Set.of(BULK, TRANSFER, FOLLOWED, FANOUT, CACHED, MAP).contains(operation);
             case ETCD ->
                 Set.of(LOCK, ADD, PUT, READ, STALE, CONTENDED, TRANSFER, WATCHED, WATCH, WATCH100, FANOUT)
                         .contains(operation);

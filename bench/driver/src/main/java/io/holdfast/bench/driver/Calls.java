@@ -17,6 +17,7 @@ final class Calls {
     private final List<Driver> further = new ArrayList<>();
     private final Map<Operation, List<Driver.Call>> opened = new EnumMap<>(Operation.class);
     private final Map<Operation, Watchers> watchers = new EnumMap<>(Operation.class);
+    private boolean isFollowed;
 
     Calls(Callable<Driver> connect) throws Exception {
         this.connect = connect;
@@ -43,6 +44,13 @@ final class Calls {
                 Driver.Call put = driver.open(Operation.PUT, name);
                 further(1).get(0).watch(name, value -> {});
                 yield put;
+            }
+            case FOLLOWED -> {
+                if (!isFollowed) {
+                    further(1).get(0).follow(operation + "-");
+                    isFollowed = true;
+                }
+                yield driver.open(Operation.PUT, name);
             }
             case WATCH -> watchers(operation, name, 1).newCall();
             case WATCH100 -> watchers(operation, name, 100).newCall();

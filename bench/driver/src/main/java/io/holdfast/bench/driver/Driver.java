@@ -41,6 +41,11 @@ public interface Driver {
         throw new UnsupportedOperationException("watches");
     }
 
+    /** Receives and decodes each later value of the entries of {@link Operation#PUT} whose names have the prefix. */
+    default void follow(String prefix) {
+        throw new UnsupportedOperationException("watches of a prefix");
+    }
+
     /** Begins to campaign. The first call waits for the election, and the second resigns. */
     default Pair campaign(String name) throws Exception {
         throw new UnsupportedOperationException("elections");

@@ -31,6 +31,8 @@ public enum Operation {
     TRANSFER,
     /** Writes 100 bytes to an entry that has a watcher in another client. */
     WATCHED,
+    /** Writes 100 bytes. One watcher in another client receives the writes of all callers. */
+    FOLLOWED,
     /** Writes 100 bytes, and waits until a watcher has them. */
     WATCH,
     /** Writes 100 bytes, and waits until 100 watchers have them. */
@@ -70,7 +72,7 @@ public enum Operation {
     public Operation base() {
         return switch (this) {
             case KEYED -> LOCK;
-            case WATCHED -> PUT;
+            case WATCHED, FOLLOWED -> PUT;
             case CACHED -> MAP;
             default -> this;
         };
