@@ -2,19 +2,16 @@
 package io.holdfast.client.internal.lock;
 
 import io.holdfast.client.errors.ClientClosedException;
-import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.errors.ServerFaultException;
 import io.holdfast.client.errors.SessionLostException;
-import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.protocol.v1.Command;
-import io.holdfast.protocol.v1.ConditionCommand;
 import io.holdfast.protocol.v1.ConditionWait;
 import io.holdfast.protocol.v1.ConditionWoken;
 import io.holdfast.protocol.v1.LockAcquired;
@@ -34,21 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The wait can be sent behind an acquire or another wait whose grant has not arrived. It then takes that grant from
  * {@link OpenReleases}, whose monitor guards all changes of its state.
  */
-final class ConditionAwait implements OpenReleases.Release {
+final class ConditionAwait extends ConditionCaller implements OpenReleases.Release {
     private final SharedMutex facade;
-    private final LockRequests lock;
     private final OpenReleases open;
-    private final long owner;
-    /** True if the client knew the hold when the call began. */
-    private final boolean knewHold;
-
-    /** The token of the hold before the wait, or {@link LockRequests#ANY_GRANT} as long as it is not known. */
-    private volatile long token;
-    /**
-     * The owner's hold of the lock. Null if this client knows of none; the cluster then decides whether the owner holds
-     * the lock.
-     */
-    private volatile @Nullable LockHold holding;
 
     /** The handles of holds that the wait has got back, and that no acquire has returned. */
     private final Deque<RemoteLockHandle> unclaimed = new ArrayDeque<>(0);
@@ -65,36 +50,9 @@ final class ConditionAwait implements OpenReleases.Release {
     private boolean isAbandoned;
 
     ConditionAwait(SharedMutex facade, LockRequests lock) {
-        LockHold current = lock.followingWait();
+        super(lock);
         this.facade = facade;
-        this.lock = lock;
         this.open = lock.heldLocks().openReleases();
-        this.holding = current;
-        this.knewHold = current != null;
-        this.owner = current == null ? lock.owner() : current.owner();
-        this.token = current == null ? LockRequests.ANY_GRANT : current.token();
-    }
-
-    /** Creates a command of the condition with the owner and the token of the lock. */
-    ConditionCommand.Builder command(long condition) {
-        LockHold held = holding;
-        return ConditionCommand.newBuilder()
-                .setObject(condition)
-                .setOwnerTag(owner)
-                .setToken(held != null && held.isOwned() ? token : LockRequests.ANY_GRANT);
-    }
-
-    /**
-     * Returns the executor for commands of the lock's holder.
-     *
-     * @throws LeaseLostException if the client knows that the lock was lost
-     */
-    CommandExecutor executor() {
-        LockHold held = holding;
-        if (held != null && held.isLost()) {
-            throw lock.lost(held.token(), held.loss());
-        }
-        return held != null && held.isOwned() ? lock.executor().boundTo(held.session()) : lock.executor();
     }
 
     /** Returns the command to wait. From now on, the lock does not count as held. */
@@ -389,17 +347,5 @@ final class ConditionAwait implements OpenReleases.Release {
                 offerToLaterCommands(held);
             }
         }
-    }
-
-    /** Returns the exception for the caller after a refusal. If the caller should hold the lock, it has lost it. */
-    RuntimeException refused(RuntimeException e) {
-        LockHold held = holding;
-        if (held == null || !(e instanceof IllegalMonitorStateException)) {
-            return e;
-        }
-        if (!held.isWaiting()) {
-            held.lose(token, String.valueOf(e.getMessage()));
-        }
-        return held.isOwned() ? lock.lost(token, e.getMessage()) : e;
     }
 }

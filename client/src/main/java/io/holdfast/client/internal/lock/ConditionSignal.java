@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * the lock has at the beginning. If the caller releases the lock between two commands, the cluster refuses the rest.
  */
 final class ConditionSignal {
-    private final ConditionAwait holder;
+    private final ConditionCaller holder;
     private final CommandExecutor executor;
     private final ConditionCommand command;
 
-    private ConditionSignal(ConditionAwait holder, long condition) {
+    private ConditionSignal(ConditionCaller holder, long condition) {
         this.holder = holder;
         this.executor = holder.executor();
         this.command = holder.command(condition).build();
@@ -31,7 +31,7 @@ final class ConditionSignal {
      *
      * @throws IllegalMonitorStateException if the client knows that the lock was lost
      */
-    static ConditionSignal of(ConditionAwait holder, long condition) {
+    static ConditionSignal of(ConditionCaller holder, long condition) {
         return new ConditionSignal(holder, condition);
     }
 

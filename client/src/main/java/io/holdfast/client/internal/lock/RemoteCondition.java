@@ -234,7 +234,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
     }
 
     private ConditionSignal signalling() {
-        return ConditionSignal.of(new ConditionAwait(lock, requests), id());
+        return ConditionSignal.of(new ConditionCaller(requests), id());
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> signalAsync(
