@@ -58,7 +58,7 @@ final class DataGates implements Gates {
                     "queue",
                     "",
                     inStateMachine(
-                            "queue/QueueMachine.java",
+                            "queue/QueueCommands.java",
                             "if (queue.row.getUnfinished() == 0) {",
                             "if (queue.row.getDelivered() == 0) {")),
             new RedGate(

@@ -48,7 +48,7 @@ final class QueueQueryHandler {
     }
 
     private static Answer.Builder find(View view, QueueRow queue, QueueFind find) {
-        String problem = QueueMachine.problem(find.getValue(), find.getAfter());
+        String problem = QueueCommands.problem(find.getValue(), find.getAfter());
         return problem != null
                 ? QueryRefusals.malformed(problem)
                 : answer(QueueAnswer.newBuilder()

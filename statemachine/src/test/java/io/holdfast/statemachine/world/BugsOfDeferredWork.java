@@ -210,7 +210,7 @@ final class BugsOfDeferredWork {
                 SeededBug.of(
                         "a getter overtakes waiting getters",
                         Set.of(Invariant.FIFO, Invariant.SEMANTICS, Invariant.NO_LOST_WAKE_UP),
-                        "queue/QueueMachine.java",
+                        "queue/QueueCommands.java",
                         "queue.row.getSize() > 0 && queue.row.getGetters().getLength() == 0",
                         "queue.row.getSize() > 0"),
                 SeededBug.of(

@@ -31,7 +31,7 @@ final class BugsOfQueues {
                 SeededBug.of(
                         "a put of one value overtakes a waiting put of many values",
                         Set.of(Invariant.FIFO, Invariant.SEMANTICS),
-                        "queue/QueueMachine.java",
+                        "queue/QueueCommands.java",
                         "queue.row.getPutters().getLength() == 0 && queue.hasRoomFor(count)",
                         "queue.hasRoomFor(count)"),
                 SeededBug.of(
