@@ -83,4 +83,9 @@ public interface SharedRateLimiter extends SharedObject, Guardable<SharedRateLim
 
     @Override
     RateLimiterInfo inspect();
+
+    /** Returns the steps of transactions for the bucket of this view. Does not block. */
+    default RateLimiterSteps step() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no steps of transactions.");
+    }
 }

@@ -18,6 +18,12 @@ final class RateLimiterOperations {
                         context -> any(context)
                                 .forKey("key" + context.below(1_000_000))
                                 .tryAcquire())
+                .with(
+                        "step",
+                        context -> context.commit(any(context)
+                                .forKey("key" + context.below(1_000_000))
+                                .step()
+                                .acquire(1)))
                 .with("inspect", context -> any(context).inspect());
     }
 

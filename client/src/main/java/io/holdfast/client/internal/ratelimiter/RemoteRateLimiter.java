@@ -7,10 +7,12 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
+import io.holdfast.client.internal.transaction.RemoteStep;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.ratelimiter.Rate;
 import io.holdfast.client.ratelimiter.RateLimiterInfo;
+import io.holdfast.client.ratelimiter.RateLimiterSteps;
 import io.holdfast.client.ratelimiter.Reservation;
 import io.holdfast.client.ratelimiter.SharedRateLimiter;
 import io.holdfast.protocol.v1.Command;
@@ -124,6 +126,12 @@ public final class RemoteRateLimiter extends RemoteObject<RateLimiterInfo> imple
     @Override
     public SharedRateLimiter guardedBy(Guard guard) {
         return new RemoteRateLimiter(object, key, executor.guarded(guard));
+    }
+
+    @Override
+    public RateLimiterSteps step() {
+        // With a maximum delay, missing permits would be a result, and would not undo the other steps.
+        return permits -> RemoteStep.of(executor, command(permits, null)).withoutResult();
     }
 
     @Override

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.ClientClosedException;
+import io.holdfast.client.errors.WouldWaitException;
 import io.holdfast.client.ratelimiter.Rate;
 import io.holdfast.client.ratelimiter.RateLimiterInfo;
 import io.holdfast.client.ratelimiter.Reservation;
 import io.holdfast.client.ratelimiter.SharedRateLimiter;
+import io.holdfast.client.transaction.Transaction;
+import io.holdfast.client.value.SharedValue;
+import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.Await;
 import io.holdfast.contract.KindSample;
 import io.holdfast.contract.OtherThread;
@@ -67,6 +71,29 @@ class SharedRateLimiterTest {
         }
         assertThatThrownBy(future::get).hasCauseInstanceOf(ClientClosedException.class);
         assertThatThrownBy(blocked::result).hasCauseInstanceOf(ClientClosedException.class);
+    }
+
+    @Test
+    void step_takesPermitsOnlyTogetherWithTheOtherSteps() {
+        HoldfastClient client = shared.client();
+        SharedRateLimiter limiter = client.newRateLimiter(DAILY).forKey("a");
+        SharedValue<Long> sent = client.newValue(Typecode.INT64, 0L);
+        Transaction sending = client.transaction()
+                .then(sent.step().addAndGet(1L), limiter.step().acquire(1));
+        Transaction failing = client.transaction()
+                .then(
+                        limiter.step().acquire(2),
+                        client.newList(String.class).step().pop(0));
+
+        assertThatThrownBy(failing::commit).isInstanceOf(IndexOutOfBoundsException.class);
+        sending.commit();
+        sending.commit();
+        assertThatThrownBy(sending::commit).isInstanceOf(WouldWaitException.class);
+
+        assertThat(sent.get()).isEqualTo(2);
+        assertThat(limiter.reserve(1, Duration.ZERO).delay()).isBetween(Duration.ofHours(12), Duration.ofDays(1));
+        assertThat(limiter.forKey("b").tryAcquire()).isTrue();
+        assertThatThrownBy(() -> limiter.step().acquire(0)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
