@@ -36,8 +36,7 @@ class RestoredStateTest {
 
     @Test
     void allSessionsEnd_andNothingPassesBetweenThem() {
-        RestoredState.prepare(script.store(), 1_000_000, ClusterVersions.LATEST);
-        script.restart();
+        restore();
 
         assertThat(script.kernel().sessionCount()).isZero();
         assertThat(script.kernel().revision()).isGreaterThanOrEqualTo(1_000_000);
@@ -45,6 +44,56 @@ class RestoredStateTest {
         assertThat(script.inspect(script.object("Q")).getQueue().getSize())
                 .as("a second delivery would have dropped the item")
                 .isEqualTo(1);
+    }
+
+    private void restore() {
+        RestoredState.prepare(script.store(), 1_000_000, ClusterVersions.LATEST);
+        script.restart();
+    }
+
+    @Test
+    void leadersCandidatesReadersAndLeases_end() {
+        script.play("""
+                a open E election            | a created
+                a election.campaign E 'a'    | a granted #2
+                b election.campaign E 'b'    | -
+                a open RW read_write_lock    | a created
+                a read_write_lock.acquire RW | a granted #3
+                b lock.acquire RW            | -
+                a open R rlock               | a created
+                a rlock.acquire R lease=5s   | a granted #4 for 5000ms after 0ms
+                """);
+
+        restore();
+
+        script.play("""
+                c election.campaign E 'c' 0 | c granted #5
+                c lock.acquire RW 0         | c granted #6
+                c rlock.acquire R 0         | c granted #7
+                tick 9s                     | -
+                c rlock.release R #7        | c ok
+                """);
+    }
+
+    @Test
+    void timesToLiveAndBuckets_continueWithTheTimeThatWasLeft() {
+        script.play("""
+                a open E event                 | a created
+                a ttl E 5s                     | a true
+                a open R rate_limiter 1 5s 1   | a created
+                a rate_limiter.reserve R k 1 0 | a in 0 left 0
+                tick 2s                        | -
+                """);
+
+        restore();
+
+        script.play("""
+                c rate_limiter.reserve R k 1 0 | c not before 3000ms left 0
+                c event.wait E                 | -
+                tick 2999ms                    | -
+                tick 1ms                       | c OBJECT_DELETED
+                c rate_limiter.reserve R k 1 0 | c in 0 left 0
+                """);
     }
 
     @Test
