@@ -41,7 +41,7 @@ final class Recorder {
                 .doesNotContain(RecordedRelease.name(version));
         List<LogEntry> entries = read(Path.of(System.getProperty("recording.log")));
         assertThat(LogUsage.unusedBy(entries))
-                .as("The log must use these. Add them to a generator of World, or to RareOperations.")
+                .as("The log must use these. Pass another seed, or add them to a generator or to RareOperations.")
                 .isEmpty();
 
         String sha256 = run(entries);

@@ -11,6 +11,7 @@ import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
+import io.holdfast.statemachine.world.RareOperations;
 import io.holdfast.statemachine.world.SeededRandom;
 import io.holdfast.statemachine.world.WorldModel;
 import java.util.List;
@@ -100,5 +101,15 @@ public final class ValueGenerator implements KindGenerator {
     @Override
     public Object watchedAtCreation() {
         return "reported by the next event";
+    }
+
+    @Override
+    public void appendRare(RareOperations rare) {
+        String value = "value { object: " + rare.open("rare/value", "value { typecode: 'q' initial { integer: 0 } }");
+        rare.done(value + " set { value { integer: 1 } } }");
+        rare.done(value + " get_and_set { value { integer: 2 } } }");
+        rare.done(value + " compare_and_set { expected { integer: 2 } update { integer: 3 } } }");
+        rare.done(value + " get_and_add { delta { integer: 1 } } }");
+        rare.done(value + " add_and_get { delta { integer: 1 } } }");
     }
 }
