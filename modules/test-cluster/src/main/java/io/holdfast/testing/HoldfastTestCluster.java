@@ -4,6 +4,7 @@ package io.holdfast.testing;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.TlsOptions;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.node.LocalNodes;
@@ -151,6 +152,12 @@ public final class HoldfastTestCluster implements AutoCloseable {
             startNode(name);
         }
         awaitReady(names);
+        // If a node has answered late while the cluster formed, the version rises only with the next poll.
+        await(
+                () -> nodes.serving().stream()
+                        .map(nodes::node)
+                        .anyMatch(node -> node != null && node.clusterVersion() == ClusterVersions.LATEST),
+                "The test cluster has not reached its version: ");
         if (isSecure()) {
             TrialAccess.enable(admin);
         }

@@ -306,6 +306,11 @@ public final class Node implements AutoCloseable {
         return view.notReady();
     }
 
+    /** Returns the cluster version by which this node admits requests. It is current only while the node leads. */
+    public int clusterVersion() {
+        return gateway.leadership().version();
+    }
+
     /** Returns whether this node leads and serves sessions. */
     public boolean isServing() {
         return gateway.leaderTerm() != null;

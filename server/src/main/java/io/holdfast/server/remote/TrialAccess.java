@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.remote;
 
+import io.grpc.Status;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.Right;
@@ -23,6 +24,7 @@ public final class TrialAccess {
     public static final List<String> CLIENTS = List.of(Policy.ROOT, USER);
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 100;
 
     private TrialAccess() {}
 
@@ -38,13 +40,30 @@ public final class TrialAccess {
         Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE, Right.RIGHT_MANAGE)
                 .forEach(right ->
                         role.addGrants(Grant.newBuilder().setRight(right).setPrefix(true)));
+        addRole(cluster);
         Stream.of(
-                        AccessChange.newBuilder().setAddRole(USER),
                         AccessChange.newBuilder().setGrant(role),
                         AccessChange.newBuilder().setAddUser(user(USER).addAddRoles(USER)),
                         AccessChange.newBuilder().setAddUser(user(Policy.ROOT)),
                         AccessChange.newBuilder().setEnable(true))
                 .forEach(change -> cluster.changeAccess(change, PATIENCE));
+    }
+
+    /** Repeats the first change while a new cluster refuses it, because its version may not have risen yet. */
+    private static void addRole(ClusterConnection cluster) {
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                cluster.changeAccess(AccessChange.newBuilder().setAddRole(USER), PATIENCE);
+                return;
+            } catch (CommandFailedException e) {
+                if (Status.fromThrowable(e).getCode() != Status.Code.FAILED_PRECONDITION
+                        || System.nanoTime() - began > PATIENCE.toNanos()) {
+                    throw e;
+                }
+                ClusterConnection.sleep(POLL_MILLIS);
+            }
+        }
     }
 
     private static UserChange.Builder user(String name) {
