@@ -40,6 +40,7 @@ final class TrafficGenerator {
 
     private final SeededRandom random;
     private final WorldModel world;
+    private final KindChoice kinds;
     private final List<SimulatedClient> clients = new ArrayList<>();
     /** True if some entries of this world limit their work. */
     private final boolean limitsWork;
@@ -56,7 +57,8 @@ final class TrafficGenerator {
     /** Maximum work budget of the current entries; 0 if they have none. */
     private int mostWork;
 
-    TrafficGenerator(SeededRandom random, WorldModel world) {
+    TrafficGenerator(SeededRandom random, WorldModel world, KindChoice kinds) {
+        this.kinds = kinds;
         this.random = random;
         this.world = world;
         this.limitsWork = random.oneIn(2);
@@ -214,7 +216,7 @@ final class TrafficGenerator {
         if (random.oneIn(8)) {
             Collections.nCopies(random.between(10, MOST_AT_ONCE), creating()).forEach(each -> send(client, each));
         } else {
-            Kind kind = random.pick(KindGenerators.CROWDED);
+            Kind kind = kinds.crowded(random);
             long object = anyObject(kind);
             KindGenerators.of(kind).crowd(random, object, MOST_AT_ONCE, world).forEach(each -> send(client, each));
             if (random.oneIn(5) && world.object(object) != null) {
@@ -295,7 +297,7 @@ final class TrafficGenerator {
         if (duty != null) {
             return duty;
         }
-        Kind kind = random.pick(KindGenerators.WEIGHTED);
+        Kind kind = kinds.any(random);
         if (!random.oneIn(5) && world.objects().stream().noneMatch(object -> object.kind == kind)) {
             return opening(kind);
         }

@@ -85,7 +85,7 @@ public final class World {
 
     public World(long seed) {
         random = new SeededRandom(seed);
-        traffic = new TrafficGenerator(random, world);
+        traffic = new TrafficGenerator(random, world, KindChoice.of(seed));
         watchers = new Watchers(new SeededRandom(seed), world.feeds);
         follower = new Replica(log, new MemoryStore(), new SeededRandom(seed));
         store.onLook(() -> places.timersFired(look()), () -> places.endsDone(look()));
