@@ -140,6 +140,23 @@ public final class QueueGenerator implements KindGenerator {
         };
     }
 
+    /** Lets a getter wait for dead letters, or a put of one value find room behind a waiting put of several. */
+    @Override
+    public List<Command.Builder> towardsRareState(SeededRandom random, WorldModel world) {
+        if (!random.oneIn(3) || !(world.object(world.liveObject(random)) instanceof QueueModel model)) {
+            return List.of();
+        }
+        ObjectId queue = new ObjectId(model.id);
+        QueueParameters parameters = model.parameters.getQueue();
+        Command.Builder one = QueueDsl.put(queue, List.of(TestValues.integer(1)), 0L);
+        if (parameters.getDeadLetter() != 0) {
+            ObjectId deadLetter = new ObjectId(parameters.getDeadLetter());
+            return List.of(QueueDsl.get(deadLetter, 3, 200L), one, QueueDsl.receive(queue, 1, 0L));
+        }
+        List<Value> full = Collections.nCopies((int) Math.max(1, parameters.getMaxsize()), TestValues.integer(2));
+        return List.of(QueueDsl.clear(queue), one, QueueDsl.put(queue, full, 20L), one);
+    }
+
     /** Returns many get commands, then a put command that completes them, then one more. */
     private static List<Command.Builder> getters(SeededRandom random, ObjectId queue, int most) {
         List<Command.Builder> crowd = new ArrayList<>(Collections.nCopies(most / 2, QueueDsl.get(queue, 1, null)));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.world;
 
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ record KindChoice(@Nullable Kind favourite) {
     /** Returns the kind of many commands to one object. */
     Kind crowded(SeededRandom random) {
         return among(KindGenerators.CROWDED, random);
+    }
+
+    /** Returns the commands that the favourite adds to one action of a client. */
+    List<Command.Builder> extras(SeededRandom random, WorldModel world) {
+        return favourite == null ? List.of() : KindGenerators.of(favourite).towardsRareState(random, world);
     }
 
     private Kind among(List<Kind> kinds, SeededRandom random) {

@@ -50,6 +50,11 @@ public interface KindGenerator {
         return null;
     }
 
+    /** Returns, now and then, commands that lead to a rare state. Only a world that favours this kind asks for them. */
+    default List<Command.Builder> towardsRareState(SeededRandom random, WorldModel world) {
+        return List.of();
+    }
+
     /** Returns commands after which many commands probably wait for the object; an empty list if there are none. */
     default List<Command.Builder> crowd(SeededRandom random, long object, int most, WorldModel world) {
         Command.Builder taking = taking(random, object);

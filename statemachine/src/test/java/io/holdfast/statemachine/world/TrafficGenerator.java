@@ -187,6 +187,7 @@ final class TrafficGenerator {
         if (client.crashed) {
             return;
         }
+        kinds.extras(random, world).forEach(each -> send(client, each));
         if (crowded && random.oneIn(25)) {
             crowd(client);
         } else if (crowded && random.oneIn(15) && !world.objects.isEmpty()) {
