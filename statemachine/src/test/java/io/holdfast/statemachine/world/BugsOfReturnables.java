@@ -51,7 +51,11 @@ final class BugsOfReturnables {
                         ""),
                 SeededBug.of(
                         "a notification is lost if the outcome is not acknowledged",
-                        Set.of(Invariant.SEMANTICS, Invariant.NO_LOST_WAKE_UP, Invariant.FIXED_ORDER),
+                        Set.of(
+                                Invariant.SEMANTICS,
+                                Invariant.NO_LOST_WAKE_UP,
+                                Invariant.FIXED_ORDER,
+                                Invariant.DEADLOCKS),
                         "lock/LockOwnership.java",
                         "if (reply.getReturnable().getCondition() != 0) {",
                         "if (false) {"),
