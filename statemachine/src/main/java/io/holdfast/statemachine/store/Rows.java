@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * store at once. {@link #rollback(int)} undoes the changes since a {@link #mark()}.
  *
  * <p>Only the thread that applies entries may use it.
+ *
+ * <p>The file is long because it counts the work of every read and write, and these counts must be read together.
  */
 public final class Rows implements View {
     /** Maximum weight of the cache. A larger cache makes the pauses of the garbage collector longer. */
@@ -158,8 +160,8 @@ public final class Rows implements View {
     }
 
     /**
-     * Returns whether this entry has written a row that the store certainly lacks. It counts as much work as {@link
-     * #get} of a small row, but does not ask the store.
+     * Returns whether this entry has written the row. The caller must know that the store lacks it, because this method
+     * does not read the store. It counts as much work as {@link #get} of a small row.
      */
     public boolean hasNew(Key key) {
         work++;
