@@ -93,6 +93,9 @@ class SharedRateLimiterTest {
         assertThat(sent.get()).isEqualTo(2);
         assertThat(limiter.reserve(1, Duration.ZERO).delay()).isBetween(Duration.ofHours(12), Duration.ofDays(1));
         assertThat(limiter.forKey("b").tryAcquire()).isTrue();
+        SharedRateLimiter other = limiter.forKey("c");
+        client.transaction().then(other.step().acquire(2)).commit();
+        assertThat(other.tryAcquire()).isFalse();
         assertThatThrownBy(() -> limiter.step().acquire(0)).isInstanceOf(IllegalArgumentException.class);
     }
 
