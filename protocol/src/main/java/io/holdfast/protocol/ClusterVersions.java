@@ -82,8 +82,14 @@ public final class ClusterVersions {
     /** Version from which there are rate limiters. */
     public static final int RATE_LIMITERS = 7;
 
+    /** Version from which a Value can have the typecode for any value. */
+    public static final int ANY_VALUES = 8;
+
+    /** Version from which the refusal of a step says so if its command to a list needs several entries. */
+    public static final int LARGE_STEP_REFUSALS = 8;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = TRANSACTIONS;
+    public static final int LATEST = ANY_VALUES;
 
     private ClusterVersions() {}
 

@@ -153,6 +153,7 @@ public final class Kinds implements KindRegistry {
             case SUBSCRIBE ->
                 general(context ->
                         context.feeds().subscribe(command.getSubscribe().getFeed()));
+            case RETAIN -> general(context -> CommandOutcome.unsupported());
             case REFUSED -> general(context -> new CommandOutcome.Refused(command.getRefused()));
             case OPERATION_NOT_SET -> general(context -> CommandOutcome.unsupported());
             case LOCK -> {
@@ -278,7 +279,7 @@ public final class Kinds implements KindRegistry {
             case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
             case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
             case CONDITION, BARRIER, ELECTION -> false;
-            case OPEN, CREATE, DELETE, EXPIRE, DROP, CANCEL, TRANSACTION, SUBSCRIBE, REFUSED, OPERATION_NOT_SET ->
+            case OPEN, CREATE, DELETE, EXPIRE, DROP, RETAIN, CANCEL, TRANSACTION, SUBSCRIBE, REFUSED, OPERATION_NOT_SET ->
                 false;
         };
     }
