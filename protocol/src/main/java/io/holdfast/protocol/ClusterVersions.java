@@ -79,6 +79,9 @@ public final class ClusterVersions {
     /** Version from which a named container can have a time to live. */
     public static final int OBJECT_TTL = 7;
 
+    /** Version from which there are sets. */
+    public static final int SETS = 8;
+
     /** Version from which there are rate limiters. */
     public static final int RATE_LIMITERS = 7;
 
