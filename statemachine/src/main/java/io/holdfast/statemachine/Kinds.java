@@ -26,6 +26,7 @@ import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.dict.DictMachine;
 import io.holdfast.statemachine.dict.DictQueryHandler;
+import io.holdfast.statemachine.dict.SetMachine;
 import io.holdfast.statemachine.event.EventMachine;
 import io.holdfast.statemachine.latch.LatchMachine;
 import io.holdfast.statemachine.list.ListMachine;
@@ -68,6 +69,7 @@ public final class Kinds implements KindRegistry {
     private final QueueMachine queue = new QueueMachine();
     private final ValueMachine value = new ValueMachine();
     private final DictMachine dict = new DictMachine();
+    private final SetMachine set = new SetMachine();
     private final ListMachine list = new ListMachine();
     private final NamespaceMachine namespace = new NamespaceMachine();
     private final ArrayMachine array = new ArrayMachine();
@@ -89,6 +91,7 @@ public final class Kinds implements KindRegistry {
             case KIND_QUEUE -> queue;
             case KIND_VALUE -> value;
             case KIND_DICT -> dict;
+            case KIND_SET -> set;
             case KIND_LIST -> list;
             case KIND_NAMESPACE -> namespace;
             case KIND_ARRAY -> array;
@@ -121,6 +124,7 @@ public final class Kinds implements KindRegistry {
             case QUEUE -> Kind.KIND_QUEUE;
             case VALUE -> Kind.KIND_VALUE;
             case DICT -> Kind.KIND_DICT;
+            case SET -> Kind.KIND_SET;
             case LIST -> Kind.KIND_LIST;
             case NAMESPACE -> Kind.KIND_NAMESPACE;
             case ARRAY -> Kind.KIND_ARRAY;
@@ -213,6 +217,11 @@ public final class Kinds implements KindRegistry {
                 yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> dict.apply(context, it))
                         .givingBackIf(it.getRemove().hasIfBound());
             }
+            case SET -> {
+                var it = command.getSet();
+                ResultSize size = it.hasPop() ? VARIABLE : SMALL;
+                yield write(it.getOperationCase(), it.getObject(), size, context -> set.apply(context, it));
+            }
             case LIST -> {
                 var it = command.getList();
                 yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> list.apply(context, it));
@@ -257,6 +266,10 @@ public final class Kinds implements KindRegistry {
                 var it = query.getDict();
                 yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> dict.answer(context, it));
             }
+            case SET -> {
+                var it = query.getSet();
+                yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> set.answer(context, it));
+            }
             case LIST -> {
                 var it = query.getList();
                 yield read(it.getQuestionCase(), it.getObject(), VARIABLE, context -> list.answer(context, it));
@@ -275,7 +288,7 @@ public final class Kinds implements KindRegistry {
     /** Returns whether a command may be a step of a transaction. */
     static boolean isStep(Command command) {
         return switch (command.getOperationCase()) {
-            case DICT, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH, RATE_LIMITER -> true;
+            case DICT, SET, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH, RATE_LIMITER -> true;
             case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
             case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
             case CONDITION, BARRIER, ELECTION -> false;
@@ -299,6 +312,7 @@ public final class Kinds implements KindRegistry {
                         : null;
             case VALUE -> (answer, ofRevision) -> answer.getValue().getValue();
             case DICT -> DictQueryHandler.reading(query.getDict());
+            case SET -> SetMachine.reading(query.getSet());
             case LIST -> ListQueryHandler.reading(query.getList());
             case NAMESPACE -> NamespaceQueryHandler.reading(query.getNamespace());
             case ARRAY -> ArrayQueryHandler.reading(query.getArray());

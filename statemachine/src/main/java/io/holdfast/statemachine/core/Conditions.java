@@ -35,6 +35,7 @@ public final class Conditions {
         }
         if (comparison.getOfRevision()
                 && !query.getDict().hasGet()
+                && !query.getSet().hasSize()
                 && !query.getList().hasSize()) {
             return "only an entry of a dict, and a list, have a revision";
         }

@@ -8,7 +8,7 @@ import io.holdfast.protocol.v1.Kind;
  * entries remove them ({@link Sweeps}).
  */
 public enum Contents {
-    /** Entries of a dict. */
+    /** Entries of a dict, or elements of a set. */
     DICT(1, Kind.KIND_DICT),
     /** Nodes of a list's tree. */
     LIST(2, Kind.KIND_LIST),

@@ -47,6 +47,7 @@ final class UsageRules {
             Tables.REPLIES,
             Tables.WAITERS,
             Tables.DICTS,
+            Tables.SETS,
             Tables.DICT_ENTRIES,
             Tables.QUEUES,
             Tables.QUEUE_ITEMS,

@@ -21,6 +21,7 @@ import io.holdfast.statemachine.rows.DictExpiryRow;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
@@ -46,6 +47,7 @@ final class DictEditor {
     private static final int ENTRY_WORK = 30;
 
     private final ApplyContext context;
+    private final Table<DictRow> heads;
     private final ObjectId object;
     /** References of removed and replaced values, to be released. */
     private final List<ObjectId> released = new ArrayList<>();
@@ -53,7 +55,13 @@ final class DictEditor {
     private DictRow dict;
 
     DictEditor(ApplyContext context, ObjectId object, DictRow dict) {
+        this(context, Tables.DICTS, object, dict);
+    }
+
+    /** Creates an editor for an object whose head row is in this table. */
+    DictEditor(ApplyContext context, Table<DictRow> heads, ObjectId object, DictRow dict) {
         this.context = context;
+        this.heads = heads;
         this.object = object;
         this.dict = dict;
     }
@@ -361,7 +369,7 @@ final class DictEditor {
 
     private void write(DictRow row) {
         dict = row;
-        context.rows().upsert(Tables.DICTS, Tables.DICTS.key(object.value()), row);
+        context.rows().upsert(heads, heads.key(object.value()), row);
     }
 
     private Key entryKey(Value key) {

@@ -206,7 +206,8 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         return refusal == null && lifetime.binding() != null ? entries.bindingRefusal() : refusal;
     }
 
-    private static @Nullable CommandOutcome refusal(DictEditor entries, Value key) {
+    /** Returns why the value cannot be a key; null if it can. */
+    static @Nullable CommandOutcome refusal(DictEditor entries, Value key) {
         Refusal tooLarge = ValueRules.tooLarge(key);
         if (tooLarge != null) {
             return new CommandOutcome.Refused(tooLarge);

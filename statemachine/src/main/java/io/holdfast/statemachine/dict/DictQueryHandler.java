@@ -59,12 +59,12 @@ public final class DictQueryHandler {
         return answer(DictAnswer.newBuilder().setFound(entry == null ? found : found.setValue(entry.getValue())));
     }
 
-    private static Answer.Builder containsKey(View view, DictRow dict, Value key) {
+    static Answer.Builder containsKey(View view, DictRow dict, Value key) {
         Answer.Builder refusal = refusal(dict, key);
         return refusal != null ? refusal : answer(DictAnswer.newBuilder().setContains(find(view, dict, key) != null));
     }
 
-    private static Answer.Builder page(View view, DictRow dict, DictPage page) {
+    static Answer.Builder page(View view, DictRow dict, DictPage page) {
         if (page.getLimit() < 1 || page.getLimit() > Limits.PAGE_ROWS) {
             return invalidLimit(page.getLimit());
         }

@@ -206,6 +206,9 @@ public final class Tables {
     public static final Table<BucketRow> BUCKETS =
             table(96, "BUCKETS", BucketRow.parser(), ClusterVersions.RATE_LIMITERS);
 
+    /** Sets, whose elements are keys in DICT_ENTRIES and DICT_ORDER: {@code object -> DictRow}. */
+    public static final Table<DictRow> SETS = table(100, "SETS", DictRow.parser(), ClusterVersions.SETS);
+
     private Tables() {}
 
     /** Returns the tables of this class. {@code Kinds.tables} returns all tables of the store. */

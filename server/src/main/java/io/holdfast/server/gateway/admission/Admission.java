@@ -143,10 +143,11 @@ public final class Admission {
         if (single > Limits.BULK_VALUES) {
             return tooMany("bulk-values", "values", single, Limits.BULK_VALUES);
         }
-        if (values.entries() > Limits.UPDATE_ENTRIES) {
-            return tooMany("update-entries", "entries", values.entries(), Limits.UPDATE_ENTRIES);
+        int entries = values.entries() + values.keys();
+        if (entries > Limits.UPDATE_ENTRIES) {
+            return tooMany("update-entries", "entries", entries, Limits.UPDATE_ENTRIES);
         }
-        int parts = values.stored().size() > 1 || command.hasTransaction() ? ValueParts.in(command) : 0;
+        int parts = values.stored().size() + values.keys() > 1 || command.hasTransaction() ? ValueParts.in(command) : 0;
         if (parts > Limits.VALUE_PARTS) {
             return tooMany("value-parts", "parts in its lists and maps", parts, Limits.VALUE_PARTS);
         }

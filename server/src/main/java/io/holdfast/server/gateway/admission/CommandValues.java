@@ -19,6 +19,7 @@ import java.util.List;
 final class CommandValues {
     private final List<Value> stored = new ArrayList<>();
     private int entries;
+    private int keys;
     private int largestBytes;
     private int mostParts;
     private boolean grows;
@@ -40,6 +41,11 @@ final class CommandValues {
     /** Returns the number of map entries that the command writes. */
     int entries() {
         return entries;
+    }
+
+    /** Returns the number of keys in lists of keys, such as the elements of a set. */
+    int keys() {
+        return keys;
     }
 
     /** Returns the bytes of the largest value, whether the command stores it or compares with it. */
@@ -67,7 +73,9 @@ final class CommandValues {
             FieldOptions options = field.getOptions();
             grows |= options.getExtension(OptionsProto.stored) || options.getExtension(OptionsProto.grows);
             overwrites |= options.getExtension(OptionsProto.overwrites);
-            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !options.getExtension(OptionsProto.isKey)) {
+            if (options.getExtension(OptionsProto.isKey)) {
+                keys += field.isRepeated() ? ((List<?>) content).size() : 0;
+            } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 List<?> messages = field.isRepeated() ? (List<?>) content : List.of(content);
                 messages.forEach(each -> read((Message) each, options));
             }
