@@ -1,0 +1,319 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The session thread: connects to the leader, moves requests and results, and replaces a lost session."""
+
+from __future__ import annotations
+
+import os
+import select
+import socket
+import threading
+import time
+from collections.abc import Callable
+from functools import partial
+
+from holdfast import errors
+from holdfast._core import pb
+from holdfast._core.call import Failure, log
+from holdfast._core.heartbeat import Heartbeat
+from holdfast._core.ledger import Ledger
+from holdfast._core.search import Search
+from holdfast._core.session import Session, SessionState
+from holdfast._core.settings import Settings
+from holdfast._core.stream import Stream
+from holdfast._core.wire import Route
+
+CLOSED = partial(errors.ClientClosedError, "The client is closed. A call in progress may or may not have taken effect.")
+_TICK_SECONDS = 0.1
+_CLOSE_SECONDS = 2.5
+_RENEW_SECONDS = 60.0
+_MAX_LOST_RECEIVED = 32_768
+
+
+class _Bell:
+    """A pipe that wakes the thread. The last reference closes it, so that no caller writes to a reused descriptor."""
+
+    def __init__(self) -> None:
+        self.armed = False
+        self.reader, self.writer = os.pipe()
+
+    def __del__(self, close: Callable[[int], None] = os.close) -> None:
+        if hasattr(self, "writer"):
+            close(self.reader)
+            close(self.writer)
+
+
+class Keeper:
+    """The sessions of one link in one process. Other threads use only its public members."""
+
+    def __init__(self, settings: Settings, parent: Keeper | None = None) -> None:
+        self.session = Session(self._wake)
+        self.welcome: pb.Welcome = parent.welcome if parent else None
+        self.cluster: str = parent.cluster if parent else settings.cluster
+        self.search: Search = Search(settings.endpoints, parent.search.leader if parent else None)
+        self.listeners: list[Callable[[SessionState], object]] = []
+        self.renewals: dict[object, pb.Command] = {}
+        """Commands that are sent once a minute."""
+        self.close_by: float | None = None
+        self._settings = settings
+        self._ledger = Ledger(self.session, settings.max_queued)
+        self._threads: list[threading.Thread] = []
+        self._owner = threading.Lock()
+        self._bell: _Bell | None = None
+        self._stream: Stream | None = None
+        self._heartbeat: Heartbeat | None = None  # set while the stream is welcomed
+        self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
+        self._lost: dict[str, object] = {}
+        self._reported = SessionState.LOST
+        self._sent_close = self._finished = False
+        # The clock of the timers leaves out pauses of this thread, such as a held GIL. They are no fault of the node.
+        self._now = self._ticked_at = self._attempt_at = 0.0
+        self._real = self._renewed_at = self._hello_at = time.monotonic()
+
+    def _wake(self) -> None:
+        if bell := self._bell:
+            if bell.armed:
+                bell.armed = False
+                os.write(bell.writer, b"\0")
+        elif not self._threads:
+            thread = threading.Thread(target=self._run, name="holdfast-session", daemon=True)
+            thread.start()
+            self._threads.append(thread)
+
+    def close(self) -> None:
+        self.close_by = self.close_by or time.monotonic() + _CLOSE_SECONDS
+        if not self._threads and self._owner.acquire(blocking=False):
+            self.session.end(CLOSED)
+        elif self._bell:
+            self._wake()
+        for thread in self._threads:
+            if thread.ident != threading.get_ident():
+                thread.join(self.close_by + 0.5 - time.monotonic())
+
+    def _run(self) -> None:
+        if not self._owner.acquire(blocking=False):  # two first calls have each started a thread
+            return
+        self.session.thread = threading.get_ident()
+        while not self._finished:
+            try:
+                self._turn()
+            except BaseException as error:  # such as MemoryError; the sequence may have a gap now
+                log.exception("session thread failed")
+                self._lose(f"the client failed with {error!r}")
+                time.sleep(_TICK_SECONDS)
+        self._leave("the client is closed")
+        self._keep_open(None)
+        self._ledger.end(CLOSED)
+        self._bell = None
+        self._report(SessionState.CLOSED)
+
+    def _turn(self) -> None:
+        bell = self._bell = self._bell or _Bell()
+        bell.armed = True
+        self._ledger.take(self._now)
+        if self.close_by or not self._heartbeat or self._now - self._ticked_at >= _TICK_SECONDS / 2:
+            self._tick()
+        poll = select.poll()
+        poll.register(bell.reader, select.POLLIN)
+        timeout = _TICK_SECONDS
+        stream, heartbeat = self._stream, self._heartbeat
+        if stream:
+            self._write(stream)
+            stream.register(poll)
+            if heartbeat and heartbeat.stream:
+                heartbeat.stream.register(poll)
+            self._ledger.deliver(stream.written)  # last, because the callers need the GIL, which `poll` releases
+        elif self.search.due > self._now:
+            timeout = min(timeout, self.search.due - self._now)
+        ready = poll.poll(0 if self._finished or (stream and stream.failure) else timeout * 1000)
+        real = time.monotonic()
+        self._now += min(real - self._real, 2 * _TICK_SECONDS)
+        self._real = real
+        for descriptor, events in ready:
+            if descriptor == bell.reader:
+                os.read(descriptor, 256)
+            elif stream and descriptor == stream.wire.fileno():
+                if events != select.POLLOUT:
+                    self._read(stream)
+            elif heartbeat:
+                heartbeat.serve(self._now)
+        if stream and stream.failure and stream is self._stream:
+            self._leave(stream.failure)
+
+    def _write(self, stream: Stream) -> None:
+        stream.flush()
+        if self._heartbeat and not self._sent_close:
+            self._ledger.send(stream)
+            if self.close_by:
+                self._sent_close = self._ledger.close(stream)
+                stream.flush()
+
+    def _tick(self) -> None:
+        now = self._ticked_at = self._now
+        if self.session.ended:
+            self._lose("no leader has confirmed it for its time to live")
+        self._report(self.session.state)
+        if not self.session.id:
+            self._ledger.reject(self._unavailable(), now - self._settings.connect_timeout)
+        if self._stream:
+            self._check(self._stream, now)
+        needed = self.session.id or self._lost or self._ledger.unsent or self.session.inbox
+        if self.close_by and (not needed or time.monotonic() > self.close_by):
+            self._finished = True
+        while needed and not self._finished and not self._stream and (route := self.search.next(now)):
+            self._attempt(route)
+
+    def _check(self, stream: Stream, now: float) -> None:
+        if not self._heartbeat:
+            if now - self._attempt_at > min(3, (0.5 if self.session.id else 1) * (1 + self.search.timeouts)):
+                self.search.timeouts += 1
+                self._leave("no answer")
+        elif self._heartbeat.is_silent(now):
+            self.search.suspect(stream.route, now)
+            self._leave("the leader does not answer", keep_open=True)
+        elif self._heartbeat.is_dropped(now):
+            self._leave("the connection receives nothing", keep_open=True)
+        elif not self._sent_close:
+            self._heartbeat.tick(now)
+            if self._real - self._renewed_at > _RENEW_SECONDS:
+                self._renewed_at = self._real
+                for command in self.renewals.copy().values():
+                    self.session.submit(command)
+
+    def _unavailable(self) -> Failure:
+        return partial(
+            errors.ClusterUnavailableError,
+            f"No session could be opened within {self._settings.connect_timeout:g} s. Nothing was sent. At each "
+            f"address: {self.search.report()}. Check the addresses, and that a majority of the nodes runs.",
+        )
+
+    def _attempt(self, route: Route) -> None:
+        self.search.strangers.discard(route.address)
+        try:
+            self._stream = Stream(self._settings, route, "Sessions/Connect", pb.ServerFrame)
+        except (OSError, ValueError) as error:
+            self.search.results[route] = str(error)
+            return
+        self.search.results.setdefault(route, "no answer")
+        hello = pb.Hello(
+            version=1,
+            client_name=self._settings.name or f"python-{os.getpid()}",
+            host=socket.gethostname(),
+            ttl_millis=max(1, round(self._settings.ttl * 1000)),
+            cluster=self.cluster,
+            acknowledges_at_once=True,
+            accepts_notices=True,
+            **({"resume": self.welcome.session} if self.session.id else self._lost),
+        )
+        self._hello_at, self._attempt_at = time.monotonic(), self._now
+        self._stream.send(pb.ClientFrame(hello=hello).SerializeToString())
+
+    def _read(self, stream: Stream) -> None:
+        if self._heartbeat:
+            self._heartbeat.bytes_at = self._now
+        for frame in stream.receive():
+            if self.session.ended:  # no caller may get a grant of an expired lease
+                self._lose("no leader has confirmed it for its time to live")
+            if stream is not self._stream:
+                return
+            case, heartbeat = frame.WhichOneof("frame"), self._heartbeat
+            if case == "results" and heartbeat:
+                heartbeat.answered_at = self._now
+                self._ledger.receive(stream, frame.results)
+            elif case == "keep_alive" and heartbeat:
+                heartbeat.answered(frame.keep_alive, self._now)
+            elif case == "notice":
+                self._attempt_at = self._now
+                self.search.learn(frame.notice.members)
+                if heartbeat:
+                    heartbeat.notice(frame.notice)
+            elif case == "welcome" and not heartbeat:
+                self._welcomed(stream, frame.welcome)
+            elif case == "not_leader":
+                self._redirected(stream.route, frame.not_leader)
+            elif case == "refused":
+                self._refused(frame.refused)
+            elif case == "session_ended":
+                self._lose("the cluster has ended it")
+
+    def _welcomed(self, stream: Stream, welcome: pb.Welcome) -> None:
+        self.welcome, self.cluster, self._lost = welcome, self.cluster or welcome.cluster, {}
+        self._keep_open(None)
+        self.search.welcomed(stream.route, welcome, self._now)
+        self.session.welcomed(welcome, self._hello_at)
+        log.debug("session connected session=%d address=%s", self.session.id, stream.route)
+        self._heartbeat = Heartbeat(self._settings, self.session, stream, welcome, self._now)
+        self._heartbeat.tick(self._now)
+        self._ledger.attach(stream, welcome)
+        self._report(self.session.state)
+
+    def _redirected(self, route: Route, answer: pb.NotLeader) -> None:
+        if not self.cluster or answer.cluster in ("", self.cluster):
+            self.search.redirected(route, answer)
+            self._leave(f"the node does not lead, and names {answer.leader_address or 'no node'} as the leader")
+            return
+        self._leave(f"a node of another cluster answers, {answer.cluster}")
+        self.search.strangers.add(route.address)
+        if self.search.is_replaced():
+            if self.session.id or self.close_by:
+                self._lose(f"the cluster {answer.cluster} has replaced its cluster")
+            text = (
+                f"This client belongs to the cluster {self.cluster}, but the cluster {answer.cluster} answers at "
+                f"{route}. Nothing was sent. Connect a new client, and open the objects again."
+            )
+            self._ledger.reject(partial(errors.OtherClusterError, text))
+
+    def _refused(self, refused: pb.StreamRefused) -> None:
+        was_hello = not self._heartbeat
+        self._leave(f"the node refused the session: {refused.detail}")
+        if self.session.id:
+            if was_hello and not refused.retry:
+                self._lose(f"the cluster refused to resume it: {refused.detail.rstrip('.')}")
+        elif refused.unauthenticated:
+            text = f"The cluster refused the credentials: {refused.detail} Nothing was sent."
+            self._ledger.reject(partial(errors.AuthenticationError, text))
+
+    def _leave(self, why: str, keep_open: bool = False) -> None:
+        if self._heartbeat:
+            self._heartbeat.close()
+        if stream := self._stream:
+            log.debug("connection left address=%s reason=%s", stream.route, why)
+            self.search.results[stream.route] = why
+            if keep_open:
+                self._keep_open(stream)
+            else:
+                stream.close()
+        self._stream, self._heartbeat, self._sent_close = None, None, False
+        self._ledger.deliver()
+
+    def _keep_open(self, stream: Stream | None) -> None:
+        if self._silent:
+            self._silent.close()
+        self._silent = stream
+
+    def _lose(self, why: str) -> None:
+        self._leave(why)
+        if self.close_by:
+            self._finished = True
+            return
+        lost, ledger = self.session, self._ledger
+        log.warning("session lost session=%d reason=%s", lost.id, why)
+        if lost.id:
+            received = ledger.unconfirmed()[-_MAX_LOST_RECEIVED:]
+            self._lost = {"lost_session": self.welcome.session, "lost_received": received}
+        self.session = Session(self._wake, lost.thread)
+        self._ledger = Ledger(self.session, self._settings.max_queued)
+        text = (
+            f"Session {lost.id} was lost: {why}. The call may or may not have taken effect. New calls use a new "
+            "session, which holds none of the grants of this one."
+        )
+        ledger.end(partial(errors.SessionLostError, text))
+        self._report(SessionState.LOST)
+
+    def _report(self, state: SessionState) -> None:
+        if state is not self._reported:
+            self._reported = state
+            for listener in self.listeners.copy():
+                try:
+                    listener(state)
+                except Exception:
+                    log.exception("listener failed listener=%r", listener)

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Chooses the node at which the client looks for the leader next."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterable
+
+from holdfast._core import pb
+from holdfast._core.wire import Route
+
+_SUSPECT_SECONDS = 1.0
+
+
+class Search:
+    """Tries each route once in a round, beginning with reported leaders. Only the session thread changes it."""
+
+    def __init__(self, endpoints: tuple[str, ...], leader: Route | None = None) -> None:
+        self.leader = leader
+        """Route of the last Welcome."""
+        self.members: dict[str, str] = {}
+        self.due = 0.0
+        self.timeouts = 0
+        self.results: dict[Route, str] = {}
+        self.strangers: set[str] = set()
+        """Addresses at which another cluster has answered the last attempt."""
+        self._endpoints = endpoints
+        self._reached: set[str] = set()
+        self._plan = self.routes()
+        self._tried: set[Route] = set()
+        self._pause = 0.0
+        self._suspect = ("", 0.0)
+
+    def routes(self) -> list[Route]:
+        """Returns the known routes, beginning with that to the last leader."""
+        leader = self.leader
+        members = [each for each in self.members.values() if each in self._reached or not (leader and leader.relay)]
+        return list(dict.fromkeys(([leader] if leader else []) + [*map(Route, (*self._endpoints, *members))]))
+
+    def next(self, now: float) -> Route | None:
+        """Returns the route to try now, or None until the time `due`."""
+        if now < self.due:
+            return None
+        while self._plan:
+            route = self._plan.pop(0)
+            if route not in self._tried and (route.address != self._suspect[0] or now >= self._suspect[1]):
+                self._tried.add(route)
+                return route
+        self._plan, self._tried = self.routes(), set()
+        self._pause = min(0.5, 2 * self._pause + 0.02)
+        self.due = now + self._pause * random.SystemRandom().uniform(0.5, 1)  # leaves the program's generator alone
+        return None
+
+    def learn(self, members: Iterable[pb.Member]) -> None:
+        self.members = {each.node: each.address for each in members if each.address} or self.members
+
+    def redirected(self, source: Route, answer: pb.NotLeader) -> None:
+        self.learn(answer.members)
+        self._reached.add(source.entry)
+        if address := answer.leader_address:
+            routes = [Route(address)]
+            if answer.relays and address not in self._reached:
+                routes.insert(0 if self.leader and self.leader.relay else 1, Route(address, source.entry))
+            self._plan[:0] = routes
+
+    def welcomed(self, route: Route, welcome: pb.Welcome, now: float) -> None:
+        self.learn(welcome.members)
+        self._reached.add(route.entry)
+        self.leader = route
+        self._plan, self._tried = self.routes(), set()
+        self.results, self.strangers = {}, set()
+        self._pause = self.timeouts = 0
+        self.due = now + 0.1  # a node that ends each stream at once must not cause a busy loop
+
+    def suspect(self, route: Route, now: float) -> None:
+        """Avoids a leader that does not answer, while the others may still name it."""
+        if len(self.members) > 1 and route.address in self.members.values():
+            self._suspect = (route.address, now + _SUSPECT_SECONDS)
+
+    def is_replaced(self) -> bool:
+        """Returns whether another cluster has so many addresses that the client's cannot have a leader."""
+        members = set(self.members.values())
+        if self._reached & members:
+            return 2 * len(members & self.strangers) > len(members)
+        return self.strangers.issuperset(self._endpoints)
+
+    def report(self) -> str:
+        return "; ".join(f"{route}: {result}" for route, result in self.results.items())

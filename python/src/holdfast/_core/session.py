@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The side of a session that any thread may use: its lease, and the queue for its requests."""
+
+from __future__ import annotations
+
+import enum
+import time
+from collections import deque
+from collections.abc import Callable
+
+from holdfast._core import pb
+from holdfast._core.call import COMMAND, CURSOR_QUERY, QUERY, WAIT, Call, Failure, GiveBack
+
+
+class SessionState(enum.Enum):
+    """State of a client's session."""
+
+    CONNECTED = "connected"
+    """The leader has confirmed the session within the grace period, so its grants are valid."""
+    SUSPENDED = "suspended"
+    """The session may have ended. Do not rely on its grants."""
+    LOST = "lost"
+    """The session has ended with all its grants, or is not open yet."""
+    CLOSED = "closed"
+    """The program has closed the client."""
+
+
+class Session:
+    """One session. Requests wait until it is open, and fail after its end. It is never opened again."""
+
+    def __init__(self, wake: Callable[[], None], thread: int = 0) -> None:
+        self.id = 0
+        self.suspensions = 0
+        self.thread = thread
+        self.inherited = False
+        """True in a forked child, for the session of its parent."""
+        self.failure: Failure | None = None
+        self.inbox: deque[tuple[Call, bool]] = deque()
+        self.ttl = self.grace = 0.0
+        self._wake = wake
+        self._valid_from = 0.0
+        self._expired = False
+
+    @property
+    def state(self) -> SessionState:
+        """The state of the lease now. For a session that was open, LOST is final."""
+        if not self.id or self._expired or self.failure:
+            return SessionState.LOST
+        age = time.monotonic() - self._valid_from
+        if age >= self.ttl:
+            self._expired = True
+            return SessionState.LOST
+        return SessionState.CONNECTED if age < self.grace else SessionState.SUSPENDED
+
+    @property
+    def ended(self) -> bool:
+        return self.failure is not None or (self.id != 0 and self.state is SessionState.LOST)
+
+    def call(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> pb.Reply:
+        """Sends a command, and blocks until its outcome."""
+        call = Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back)
+        try:
+            self.post(call)
+            return call.result()
+        except BaseException:
+            call.abandon()  # an interrupt may also arrive just before or after the wait
+            raise
+
+    def query(self, query: pb.Query) -> pb.Answer:
+        """Sends a query, and blocks until its answer."""
+        return self.submit_query(query).result()
+
+    def submit(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
+        """Queues a command. `waits` marks one that may be parked. `give_back` undoes it if it is abandoned."""
+        return self.post(Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back))
+
+    def submit_query(self, query: pb.Query) -> Call:
+        return self.post(Call(self, CURSOR_QUERY if query.cursor else QUERY, query.SerializeToString()))
+
+    def post(self, call: Call, cancels: bool = False) -> Call:
+        self.inbox.append((call, cancels))
+        if self.failure:
+            self.end(self.failure)
+        else:
+            self._wake()
+        return call
+
+    def end(self, failure: Failure) -> None:
+        """Fails the requests in the inbox, and all later ones."""
+        self.failure = failure
+        while True:
+            try:
+                call, cancels = self.inbox.popleft()
+            except IndexError:
+                return
+            if not cancels:
+                call.finish(failure=failure)
+
+    def welcomed(self, welcome: pb.Welcome, hello_at: float) -> None:
+        self.ttl = welcome.ttl_millis / 1000
+        self.grace = min(self.ttl, welcome.grace_millis / 1000)
+        if not self.id:  # only the opening is a log entry, which proves that the node leads
+            self._valid_from = hello_at
+            self.id = welcome.session.session
+
+    def confirmed(self, sent_at: float) -> None:
+        """Extends the lease from the time at which an answered keep-alive was sent."""
+        if self.state is SessionState.SUSPENDED:  # reading the state also makes an expiry final
+            self.suspensions += 1
+        self._valid_from = max(self._valid_from, sent_at)

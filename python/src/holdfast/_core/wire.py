@@ -1,0 +1,180 @@
+# SPDX-License-Identifier: Apache-2.0
+"""TCP connections that never block, with an optional relay and TLS. A forked child keeps none of them."""
+
+from __future__ import annotations
+
+import contextlib
+import encodings.idna  # noqa: F401 (else the session thread imports it, perhaps during a fork)
+import errno
+import functools
+import os
+import random
+import socket
+import ssl
+import threading
+import weakref
+from typing import Any, NamedTuple
+
+from holdfast._core.settings import Settings, split_address
+
+_READ_BYTES = 96 << 10
+_sockets: weakref.WeakSet[socket.socket] = weakref.WeakSet()
+# Delays a fork while a socket is not registered yet, or while OpenSSL may hold one of its global locks.
+_no_fork = threading.RLock()
+
+
+def _in_parent() -> None:
+    with contextlib.suppress(RuntimeError):  # the fork did not get the lock in time
+        _no_fork.release()
+
+
+def _in_child() -> None:
+    """Closes the copies of the sockets. They would hide the death of the parent from the cluster."""
+    global _no_fork
+    _no_fork = threading.RLock()
+    for each in list(_sockets):
+        each.close()
+
+
+os.register_at_fork(before=lambda: _no_fork.acquire(timeout=5), after_in_parent=_in_parent, after_in_child=_in_child)
+
+
+class Route(NamedTuple):
+    """The address of a node, and that of a node which relays the connection to it, if any."""
+
+    address: str
+    relay: str = ""
+
+    @property
+    def entry(self) -> str:
+        return self.relay or self.address
+
+    def __str__(self) -> str:
+        return f"{self.address} through {self.relay}" if self.relay else self.address
+
+
+def tls_context(settings: Settings) -> ssl.SSLContext:
+    """Returns the context for the current content of the files, or raises ValueError."""
+    files = (settings.ca, settings.cert, settings.key)
+    try:
+        with _no_fork:
+            return _context(*files, tuple(os.stat(file).st_ctime_ns for file in files if file))
+    except OSError as error:
+        raise ValueError(f"The TLS files {', '.join(filter(None, files))} are not usable: {error}") from error
+
+
+@functools.lru_cache(maxsize=8)
+def _context(ca: str | None, cert: str | None, key: str | None, _versions: tuple[int, ...]) -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.set_alpn_protocols(["h2"])
+    if ca:
+        context.load_verify_locations(ca)
+    else:
+        context.load_default_certs()
+    if cert:
+        context.load_cert_chain(cert, key, password="")  # never ask at the terminal
+    return context
+
+
+class Wire:
+    """A connection for one thread. Its methods raise OSError after it has failed."""
+
+    def __init__(self, settings: Settings, route: Route, beside: Wire | None = None) -> None:
+        """Begins to connect. Blocks to look up the host, unless it takes the IP address from `beside`."""
+        self._tls: ssl.SSLObject | None = None
+        if settings.uses_tls:
+            self._to_tls, self._from_tls = ssl.MemoryBIO(), ssl.MemoryBIO()
+            host = split_address(route.address)[0]
+            with _no_fork:
+                self._tls = tls_context(settings).wrap_bio(self._to_tls, self._from_tls, server_hostname=host)
+        self.unsent = bytearray(f"CONNECT {route.address} HTTP/1.1\r\n\r\n".encode() if route.relay else b"")
+        self._early = bytearray()  # waits for the relay and for the handshake
+        self._relay_answer = b"" if route.relay else None
+        self._connected = False
+        self._peers: list[Any] = (
+            beside._peers[-1:] if beside else socket.getaddrinfo(*split_address(route.entry), type=socket.SOCK_STREAM)
+        )
+        random.SystemRandom().shuffle(self._peers)  # an address that drops packets must not always be the first
+        self._socket = self._connect()
+
+    def _connect(self) -> socket.socket:
+        while True:
+            family, *_, address = self._peers[-1]
+            try:
+                with _no_fork:
+                    opened = socket.socket(family)
+                    _sockets.add(opened)
+                opened.setblocking(False)
+                opened.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+                if (code := opened.connect_ex(address)) in (0, errno.EINPROGRESS):
+                    return opened
+                opened.close()
+                raise OSError(code, os.strerror(code))
+            except OSError:
+                self._peers.pop()
+                if not self._peers:
+                    raise
+
+    def fileno(self) -> int:
+        return self._socket.fileno()
+
+    def write(self, data: bytes) -> None:
+        """Sends as much as the socket takes. Call it again while `unsent` is not empty, and after each read."""
+        if self._tls or self._early or self._relay_answer is not None:
+            data = self._encode(data)
+        self.unsent += data
+        if not self.unsent:
+            return
+        try:
+            del self.unsent[: self._socket.send(self.unsent, getattr(socket, "MSG_NOSIGNAL", 0))]
+            self._connected = True
+        except BlockingIOError:
+            pass
+        except OSError as error:
+            if self._connected:
+                self.unsent.clear()  # the next reads return the node's last message, and then fail
+            elif error.errno != errno.ENOTCONN:
+                self._peers.pop()
+                if not self._peers:
+                    raise
+                self._socket.close()
+                self._socket = self._connect()
+
+    def _encode(self, data: bytes) -> bytes:
+        self._early += data
+        if self._relay_answer is not None:
+            return b""
+        if not self._tls:
+            data, self._early = bytes(self._early), bytearray()
+            return data
+        with _no_fork, contextlib.suppress(ssl.SSLWantReadError):
+            while self._early:
+                del self._early[: self._tls.write(self._early)]
+        return self._from_tls.read()
+
+    def read(self) -> bytes:
+        """Returns bytes that have arrived, which may be none."""
+        if not self._connected:
+            return b""
+        try:
+            data = self._socket.recv(_READ_BYTES)
+        except BlockingIOError:
+            return b""
+        if not data:
+            raise ConnectionError("the node closed the connection")
+        if self._relay_answer is not None:
+            head, end, data = (self._relay_answer + data).partition(b"\r\n\r\n")
+            if len(head) > 4096 or (end and head.split()[1:2] != [b"200"]):
+                raise ConnectionError(f"the relay answered {head[:100]!r}")
+            self._relay_answer = None if end else head
+        if not self._tls:
+            return data
+        self._to_tls.write(data)
+        parts = []
+        with _no_fork, contextlib.suppress(ssl.SSLWantReadError):
+            while part := self._tls.read(16 << 10):
+                parts.append(part)
+        return b"".join(parts)
+
+    def close(self) -> None:
+        self._socket.close()

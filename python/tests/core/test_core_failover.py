@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: Apache-2.0
+import signal
+from contextlib import closing
+
+import pytest
+from commands import acquire, add, counter, number, opened, release
+from nodes import until
+
+from holdfast._core import keeper, pb
+from holdfast._core.stream import Stream
+from holdfast._core.watch import WatchStream
+
+
+def watch(link, name):
+    revision = link.call(pb.Command(subscribe={"feed": {"name": name}})).revision
+    return closing(WatchStream(link, pb.StartWatch(feed={"name": name}, after=revision)))
+
+
+def events(stream, count):
+    found = []
+    while len(found) < count:
+        found += [event for batch in stream.next().batches for event in batch.events]
+    return found
+
+
+def test_watch_joins_fragments(link, name):
+    shared = opened(link, name, dict={})
+    entries = [{"key": {"integer": key}, "value": {"binary": bytes([key]) * 900_000}} for key in range(2)]
+    with watch(link, name) as stream:
+        link.call(pb.Command(dict={"object": shared, "update": {"entries": entries}}))
+        assert [event.put for event in events(stream, 2)] == [pb.EntryPut(**entry) for entry in entries]
+    assert stream.next() is None
+
+
+def test_one_reachable_follower_is_enough(cluster, connect, name, monkeypatch):
+    leader = cluster.leader()
+    follower = next(node.address for node in cluster.nodes if node is not leader)
+
+    def only_to_follower(settings, route, *more):
+        if route.entry != follower:
+            raise OSError("unreachable")
+        return Stream(settings, route, *more)
+
+    monkeypatch.setattr(keeper, "Stream", only_to_follower)
+    link = connect(follower)
+    assert number(link.call(add(counter(link, name)))) == 1
+    until(lambda: (heartbeat := link.keeper._heartbeat) and heartbeat._own_answer_at > 0)
+
+
+@pytest.mark.parametrize("fault", ["freeze", "kill"])
+def test_calls_waits_and_watches_continue_after_a_fault_of_the_leader(cluster, connect, name, fault):
+    leader = cluster.leader()
+    link, process = connect(leader.address), leader.process
+    value, lock = counter(link, name), opened(link, name + "/lock", lock={})
+    token = link.call(acquire(lock)).lock.acquired.token
+    wait = link.submit(acquire(lock), waits=True)
+    with watch(link, name) as stream:
+        calls = [link.submit(add(value))]
+        seen = events(stream, 1)
+        calls += [link.submit(add(value)) for _ in range(299)]
+        try:
+            leader.kill() if fault == "kill" else process.send_signal(signal.SIGSTOP)
+            calls += [link.submit(add(value)) for _ in range(100)]
+            assert [number(call.result()) for call in calls] == list(range(1, 401))
+            assert [event.value.integer for event in seen + events(stream, 399)] == list(range(1, 401))
+        finally:
+            process.send_signal(signal.SIGCONT)
+    assert not wait.done()
+    link.call(release(lock))
+    assert wait.result().lock.acquired.token > token

@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: Apache-2.0
+import multiprocessing
+import subprocess
+from contextlib import closing
+
+import pytest
+from commands import add, counter, item, number, opened, put, take
+from nodes import COMMAND, Cluster, admin, until
+
+from holdfast import errors
+from holdfast._core import pb
+from holdfast._core.settings import Settings
+from holdfast._core.wire import Route
+
+PASSWORD = "a pässword for tests"
+
+
+def change(cluster, **fields):
+    settings = Settings.of(cluster.endpoints, **cluster.login)
+    return admin(settings, "ChangeAccess", pb.AccessChange(**fields), pb.AccessChanged)
+
+
+@pytest.fixture(scope="module")
+def secure(tmp_path_factory):
+    with closing(Cluster(tmp_path_factory.mktemp("tls"), 1)) as one:
+        with one.config.open("a") as config:
+            subprocess.run([COMMAND, "tls", "init", "--config", one.config], stdout=config, check=True)
+        files = one.config.with_name("tls")
+        one.login = {"ca": files / "ca.pem", "cert": files / "client-root.pem", "key": files / "client-root.key"}
+        change(one.start(), add_user={"name": "root", "add_certificates": ["CN=root"], "password": PASSWORD})
+        change(one, enable=True)
+        yield one
+
+
+def test_certificate_carries_large_values_from_a_forked_child(secure, connect, name):
+    link, large = connect(secure.endpoints, **secure.login), bytes(range(256)) * 4000
+    queue = opened(link, name, queue={})
+    child = multiprocessing.get_context("fork").Process(target=link.call, args=[put(queue, large)])
+    child.start()
+    assert item(link.call(take(queue), waits=True)) == large
+    child.join()
+
+
+def test_tls_passes_a_relay(secure, connect):
+    link, relayed = connect(secure.endpoints, **secure.login), Route(secure.endpoints, secure.endpoints)
+    link.keeper.search.next = lambda now: relayed
+    assert link.connect().id
+
+
+def test_password(secure, connect):
+    assert connect(secure.endpoints, ca=secure.login["ca"], user="root", password=PASSWORD).connect().id
+
+
+def test_session_continues_with_the_new_token_in_its_file(secure, connect, name, tmp_path):
+    old, new = (change(secure, add_token={"user": "root", "ttl_millis": 3_600_000}) for _ in range(2))
+    (file := tmp_path / "token").write_text(old.token + "\n")
+    link = connect(secure.endpoints, ca=secure.login["ca"], token_file=file)
+    value, session, stream = counter(link, name), link.session, link.keeper._stream
+    file.write_text(new.token)
+    change(secure, revoke_token=old.revision)
+    until(lambda: link.keeper._stream is not stream)
+    assert number(session.call(add(value))) == 1
+
+
+@pytest.mark.parametrize("login", [{}, {"token": "wrong"}])
+def test_wrong_credentials_are_refused(secure, connect, login):
+    with pytest.raises(errors.AuthenticationError):
+        connect(secure.endpoints, ca=secure.login["ca"], **login).connect()
+
+
+@pytest.mark.parametrize(("tls", "cause"), [(True, "certificate verify failed"), (False, "TLS")])
+def test_wrong_tls_setting_is_named(secure, connect, tls, cause):
+    link = connect(secure.endpoints, tls=tls, connect_timeout=0.3)
+    until(lambda: cause in str(pytest.raises(errors.ClusterUnavailableError, link.connect).value), seconds=30)

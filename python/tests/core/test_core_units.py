@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: Apache-2.0
+import pickle
+import random
+import socket
+from contextlib import closing
+
+import pytest
+from commands import add
+
+from holdfast import errors
+from holdfast._core import pb
+from holdfast._core.ledger import nest
+from holdfast._core.settings import Settings
+from holdfast._core.stream import Stream
+from holdfast._core.wire import Route
+
+
+@pytest.fixture
+def mute():
+    """The address of a port that never answers."""
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        yield f"127.0.0.1:{server.getsockname()[1]}"
+
+
+def test_nest_agrees_with_protobuf():
+    for size in [0, 127, 128, 16383, 16384, 1 << 21, *random.Random(1).sample(range(70_000), 100)]:
+        assert nest(7, bytes(size)) == pb.Value(binary=bytes(size)).SerializeToString()
+
+
+def test_messages_survive_any_division_into_frames(mute):
+    draw = random.Random(2)
+    sent, received = [pb.Opaque(payload=draw.randbytes(draw.randrange(40))) for _ in range(300)], []
+    data = b"".join(b"\0" + each.ByteSize().to_bytes(4, "big") + each.SerializeToString() for each in sent)
+    with closing(Stream(Settings.of(mute), Route(mute), "", pb.Opaque)) as stream:
+        while data:
+            size = draw.randrange(60)
+            stream._split(data[:size], received)
+            data = data[size:]
+        assert received == sent
+        with pytest.raises(ConnectionError, match="64 MiB"):
+            stream._split(b"\0\x7f\0\0\0", received)
+
+
+def test_each_refusal_has_an_exception_that_can_be_pickled():
+    for code in [*pb.RefusalCode.values(), 999]:
+        refusal = pb.Refusal(code=code, detail="why", bound="limit", step=2)
+        error = pickle.loads(pickle.dumps(errors.error_for(refusal)))
+        assert (str(error), error.code, error.bound, error.step, error.refusal) == ("why", code, "limit", 2, refusal)
+        assert isinstance(error, errors.ServerFaultError) == (code in (0, pb.INTERNAL, 999))
+
+
+@pytest.mark.parametrize(
+    ("address", "fields", "cause"),
+    [
+        (None, {}, "HOLDFAST_ENDPOINTS"),
+        ("localhost", {}, "host:port"),
+        ("localhost:65536", {}, "host:port"),
+        ("[::1]:1", {"ttl": float("nan")}, "ttl is nan"),
+        ("localhost:1", {"token": "a\nb"}, "malformed"),
+        ("localhost:1", {"token_file": "missing"}, "cannot be read"),
+        ("localhost:1", {"user": "u"}, "together"),
+        ("node.invalid:1", {"token": "t"}, "without encryption"),
+    ],
+)
+def test_bad_settings_name_the_cause(address, fields, cause):
+    with pytest.raises(ValueError, match=cause):
+        Settings.of(address, **fields)
+
+
+def test_missing_certificate_is_reported_at_once(connect, mute, tmp_path):
+    with pytest.raises(ValueError, match="ca.pem are not usable"):
+        connect(mute, ca=tmp_path / "ca.pem")
+
+
+def test_arguments_replace_the_credentials_of_the_environment(monkeypatch):
+    monkeypatch.setenv("HOLDFAST_TOKEN", "secret")
+    assert Settings.of("localhost:1").authorization("localhost") == "Bearer secret"
+    assert Settings.of("localhost:1", user="u", password="p").authorization("localhost") == "Basic dTpw"
+    assert "secret" not in repr(Settings.of("localhost:1"))
+
+
+def test_unavailable_cluster_is_reported_for_each_address(connect, mute):
+    with socket.socket() as bound:
+        bound.bind(("127.0.0.1", 0))
+        refusing = f"127.0.0.1:{bound.getsockname()[1]}"
+        with pytest.raises(errors.ClusterUnavailableError, match=f"{refusing}: .*refused; {mute}: no answer"):
+            connect([refusing, mute], connect_timeout=0.5).connect()
+
+
+def test_unsent_calls_are_bounded_and_can_be_withdrawn(connect, mute):
+    link = connect(mute, max_queued=1, connect_timeout=1)
+    first = link.submit(add(1))
+    with pytest.raises(errors.ResourceExhaustedError):
+        link.call(add(1))
+    first.cancel()
+    with pytest.raises(errors.WaitCancelledError):
+        first.result()
+    assert first.withdrawn

@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Real nodes for tests. `python nodes.py COMMAND...` runs a command with three of them in HOLDFAST_ENDPOINTS."""
+
+import contextlib
+import os
+import select
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+from holdfast._core import pb
+from holdfast._core.settings import Settings
+from holdfast._core.stream import Stream
+from holdfast._core.wire import Route
+
+ROOT = Path(__file__).resolve().parents[2]
+COMMAND = os.environ.get("HOLDFAST_TEST_COMMAND", str(ROOT / "bin/holdfast"))
+JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+
+
+def until(condition, seconds=120):
+    """Returns the first true result of the condition."""
+    deadline = time.monotonic() + seconds
+    while not (result := condition()):
+        assert time.monotonic() < deadline, f"the condition was false for {seconds} s"
+        time.sleep(0.05)
+    return result
+
+
+def admin(settings, method, request, answer):
+    """Calls the service Admin at the first endpoint, or raises OSError."""
+    with contextlib.closing(Stream(settings, Route(settings.endpoints[0]), f"Admin/{method}", answer)) as stream:
+        stream.send(request.SerializeToString())
+        stream.flush()
+        stream._http.end_stream(1)
+        while not stream.failure:
+            stream.flush()
+            stream.register(poll := select.poll())
+            if not poll.poll(30_000):
+                raise TimeoutError(method)
+            for message in stream.receive():
+                return message
+        raise ConnectionError(stream.failure)
+
+
+def free_addresses(count):
+    with contextlib.ExitStack() as stack:
+        servers = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
+        return [f"127.0.0.1:{server.getsockname()[1]}" for server in servers]
+
+
+class Node:
+    def __init__(self, cluster, name, address):
+        self.cluster, self.name, self.address = cluster, name, address
+        self.log = cluster.config.with_name(f"{name}.log")
+        self.process = None
+
+    def start(self):
+        if self.process is None:
+            with self.log.open("a") as log:
+                self.process = subprocess.Popen(
+                    [COMMAND, "node", "--config", self.cluster.config, "--node", self.name],
+                    env={"HOLDFAST_JAVA_OPTS": JAVA_OPTIONS, **os.environ},
+                    stdout=log,
+                    stderr=log,
+                )
+
+    def kill(self):
+        if self.process:
+            self.process.kill()
+            self.process.wait()
+            self.process = None
+
+    def status(self):
+        assert self.process.poll() is None, self.log.read_text()
+        try:
+            return admin(Settings.of(self.address, **self.cluster.login), "Status", pb.StatusRequest(), pb.NodeStatus)
+        except OSError as error:
+            return pb.NodeStatus(not_ready=str(error))
+
+
+class Cluster:
+    def __init__(self, folder, size):
+        self.config = Path(folder, "holdfast.yaml")
+        self.login = {}
+        free = free_addresses(3 * size)
+        self.nodes = [Node(self, f"n{number + 1}", free.pop()) for number in range(size)]
+        self.endpoints = ",".join(node.address for node in self.nodes)
+        lines = [
+            f"  {node.name}: {{client: {node.address}, raft: {free.pop()}, http: {free.pop()}, data: {node.name}}}\n"
+            for node in self.nodes
+        ]
+        self.config.write_text("cluster: test\nnodes:\n" + "".join(lines))
+
+    def start(self):
+        """Starts the nodes that do not run, and waits until all are ready at their latest cluster version."""
+        for node in self.nodes:
+            node.start()
+        for node in self.nodes:
+            until(lambda node=node: not (s := node.status()).not_ready and s.cluster_version == s.max_version)
+        return self
+
+    def leader(self):
+        return until(lambda: next((node for node in self.nodes if node.process and node.status().serving), None))
+
+    def close(self):
+        for node in self.nodes:
+            node.kill()
+
+
+def build():
+    """Lets bin/holdfast build a changed checkout once, so that several nodes do not do that together."""
+    if "HOLDFAST_TEST_COMMAND" not in os.environ:
+        subprocess.run([COMMAND, "node", "--help"], stdout=subprocess.DEVNULL, check=True)
+
+
+if __name__ == "__main__":
+    build()
+    with tempfile.TemporaryDirectory() as folder, contextlib.closing(Cluster(folder, 3)) as three:
+        sys.exit(subprocess.call(sys.argv[1:], env={**os.environ, "HOLDFAST_ENDPOINTS": three.start().endpoints}))
