@@ -82,7 +82,7 @@ class DocumentsTest {
     @Test
     void code_thatContributorsReadAbout_exists() {
         Set<String> words = new HashSet<>();
-        for (String ending : List.of(".java", ".proto", ".xml", ".yaml", ".options")) {
+        for (String ending : List.of(".java", ".py", ".proto", ".xml", ".yaml", ".options")) {
             SourceTree.read(ending).values().forEach(text -> addWords(text, words));
         }
         assertThat(SourceTree.violations(
