@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Transactions with conditions, and optimistic ones."""
+
+from __future__ import annotations
+
+import functools
+import random
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from holdfast._api.context import Context, Failure, checked
+from holdfast._api.objects import Fence, guard_of
+from holdfast._api.plans import Bound, Callback, M, Plan, Request, Sleep, T, operation
+from holdfast._api.steps import Precondition, Step
+from holdfast._core import pb
+from holdfast._core.session import Session
+from holdfast.errors import HoldfastError, NotHeldError, OutOfBoundsError, TransactionConflictError
+
+_FIRST_DELAY, _MAX_DELAY = 0.0005, 0.05
+_jitter = random.SystemRandom()  # leaves the program's seeded generator alone
+
+
+class TransactionResult:
+    """True if the steps of `then` have run. `result[step]` returns the result of a step, or raises its exception."""
+
+    def __init__(self, succeeded: bool, revision: int, results: dict[Step[Any], Any]) -> None:
+        self.succeeded, self.revision, self._results = succeeded, revision, results
+
+    def __bool__(self) -> bool:
+        return self.succeeded
+
+    def __getitem__(self, step: Step[T]) -> T:
+        if step not in self._results:
+            raise KeyError("This step has not run. Check `succeeded` first.")
+        result: T = checked(self._results[step])
+        return result
+
+
+def _message(context: Context, step: Step[Any]) -> pb.TransactionStep:
+    if not isinstance(step, Step):
+        raise TypeError(f"{step!r} is no step. Write `d.put.step(key, value)` in place of `d.put(key, value)`.")
+    if step._target._context is not context:
+        raise ValueError("The step belongs to another client. Open all objects of a transaction with one client.")
+    if step._request.sent:
+        raise ValueError("The step has already run. Create a new one.")
+    return pb.TransactionStep(**{"query" if step._reads else "command": step._request.message})
+
+
+def _condition(context: Context, condition: Precondition | Fence) -> pb.TransactionCondition:
+    if not isinstance(condition, Precondition):
+        return pb.TransactionCondition(held=guard_of(condition))
+    if condition._context is not context:
+        raise ValueError("The condition belongs to another client. Open all objects of a transaction with one client.")
+    return pb.TransactionCondition(comparison=condition._message)
+
+
+def commit(
+    context: Context, when: Iterable[Precondition | Fence], then: list[Step[Any]], otherwise: list[Step[Any]]
+) -> Plan[TransactionResult]:
+    def results(reply: pb.Reply) -> Iterable[tuple[Step[Any], Any]]:
+        for step, each in zip(
+            then if reply.transaction.succeeded else otherwise, reply.transaction.results, strict=True
+        ):
+            yield step, each.answer if step._reads else each.reply
+
+    def give_back(reply: pb.Reply, session: Session) -> None:
+        for step, result in results(reply):
+            if step._request.give_back:
+                step._request.give_back(result, session)
+
+    transaction = pb.Transaction(
+        conditions=[_condition(context, each) for each in when],
+        then=[_message(context, step) for step in then],
+        otherwise=[_message(context, step) for step in otherwise],
+    )
+    if any(len(set(branch)) < len(branch) for branch in (then, otherwise)):
+        raise ValueError("A step occurs twice in a branch. Create one step for each call.")
+    steps = then + otherwise
+    retains = any(not step._reads and step._request.message.retain_results for step in steps)
+    # A release or an acknowledgement is valid only in the session of its grant. If one is lost, all must fail.
+    session = max(filter(None, (step._request.session for step in steps)), key=lambda each: each.ended, default=None)
+    request = Request(pb.Command(transaction=transaction, retain_results=retains), give_back=give_back, session=session)
+    try:
+        reply = yield request
+    except NotHeldError as error:
+        if error.step:  # the step raises LockLostError if that is the cause
+            yield from steps[error.step - 1]._finish(request.call, error)
+        raise
+    found = {}
+    for step, result in results(reply):
+        try:
+            found[step] = yield from step._finish(request.call, result)
+        except (HoldfastError, KeyError) as error:
+            found[step] = Failure(error)
+    return TransactionResult(reply.transaction.succeeded, reply.revision, found)
+
+
+class Attempt(Bound[M]):
+    """One run of the function of `Client.transact`. Its reads do not see its steps."""
+
+    def __init__(self, context: Context) -> None:
+        self._context = context
+        self._unchanged: list[Precondition] = []
+        self._steps: list[Step[Any]] = []
+        self._over = False
+
+    @operation
+    def read(self, step: Step[Any]) -> Plan[Any]:
+        """Returns the result of a step that reads. The attempt commits only if this result is unchanged."""
+        self._require_running()
+        if not _message(self._context, step).HasField("query"):
+            raise TypeError("This step changes an object. Pass it to `then`.")
+        request = Request(step._request.message)
+        answer = yield request
+        self._unchanged.append(step._condition("EQUAL", _operand(answer, step._of_revision)))
+        return (yield from step._finish(request.call, answer))
+
+    def then(self, *steps: Step[Any]) -> None:
+        """Adds steps, which run after the function has returned."""
+        self._require_running()
+        self._steps += steps
+
+    def _require_running(self) -> None:
+        if self._over:
+            raise RuntimeError("The attempt is over. Use it only within the function that has received it.")
+
+    def _commit(self, steps: list[Step[Any]]) -> Plan[bool]:
+        self._over = True
+        try:
+            return not (steps or self._unchanged) or bool(
+                (yield from commit(self._context, self._unchanged, steps, []))
+            )
+        except OutOfBoundsError as error:
+            if error.step:
+                raise
+            return False  # a list no longer has an element that the attempt has read
+
+
+def _operand(answer: pb.Answer, of_revision: bool) -> pb.Value | None:
+    """Returns an answer as the value that a Comparison sees."""
+    kind = answer.WhichOneof("answer")
+    part = getattr(answer, kind)
+    field = {"event": "set", "latch": "count", "value": "value"}.get(kind) or part.WhichOneof("answer")
+    found = getattr(part, field)
+    if field == "found" and not of_revision:
+        return found.value if found.HasField("value") else None
+    if field in ("found", "extent"):
+        return pb.Value(integer=found.revision if of_revision else found.size)
+    if field == "value":
+        return found
+    return pb.Value(boolean=found) if isinstance(found, bool) else pb.Value(integer=found)
+
+
+def transact(context: Context, function: Callable[[Attempt[Any]], Any], attempts: int) -> Plan[Any]:
+    if attempts < 1:
+        raise ValueError(f"attempts is {attempts}. Pass at least 1.")
+    for conflicts in range(attempts):
+        if conflicts > 1:
+            yield Sleep(_jitter.uniform(0, min(_MAX_DELAY, _FIRST_DELAY * 2 ** min(conflicts, 20))))
+        attempt: Attempt[Any] = Attempt(context)
+        try:
+            result = yield Callback(functools.partial(function, attempt))
+        except Exception as error:  # reads of different moments may have caused it
+            if isinstance(error, ConnectionError) or (yield from attempt._commit([])):
+                raise
+        else:
+            if (yield from attempt._commit(attempt._steps)):
+                return result
+    raise TransactionConflictError(
+        f"Other calls have changed what the transaction had read, in each of its {attempts} attempts. Nothing was "
+        "changed. Try again later, or take turns with a lock."
+    )
