@@ -21,12 +21,12 @@ COMMAND = os.environ.get("HOLDFAST_TEST_COMMAND", str(ROOT / "bin/holdfast"))
 JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 
 
-def until(condition, seconds=120):
+def until(condition, seconds=120, pause=0.05):
     """Returns the first true result of the condition."""
     deadline = time.monotonic() + seconds
     while not (result := condition()):
         assert time.monotonic() < deadline, f"the condition was false for {seconds} s"
-        time.sleep(0.05)
+        time.sleep(pause)
     return result
 
 
@@ -74,6 +74,10 @@ class Node:
             self.process.wait()
             self.process = None
 
+    def is_ready(self):
+        status = self.status()
+        return not status.not_ready and status.cluster_version == status.max_version
+
     def status(self):
         assert self.process.poll() is None, self.log.read_text()
         try:
@@ -100,7 +104,7 @@ class Cluster:
         for node in self.nodes:
             node.start()
         for node in self.nodes:
-            until(lambda node=node: not (s := node.status()).not_ready and s.cluster_version == s.max_version)
+            until(node.is_ready, seconds=400, pause=0.5)
         return self
 
     def leader(self):

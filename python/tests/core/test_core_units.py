@@ -79,6 +79,12 @@ def test_arguments_replace_the_credentials_of_the_environment(monkeypatch):
     assert "secret" not in repr(Settings.of("localhost:1"))
 
 
+def test_headers_with_credentials_are_not_logged(mute, caplog):
+    caplog.set_level("DEBUG", "hpack")
+    Stream(Settings.of(mute, token="secret"), Route(mute), "", pb.Opaque).close()
+    assert not [each for each in caplog.records if each.name.startswith("hpack") and each.threadName == "MainThread"]
+
+
 def test_unavailable_cluster_is_reported_for_each_address(connect, mute):
     with socket.socket() as bound:
         bound.bind(("127.0.0.1", 0))

@@ -3,7 +3,9 @@
 
 from __future__ import annotations
 
+import logging
 import select
+import threading
 from typing import Any
 from urllib.parse import unquote
 
@@ -20,6 +22,10 @@ UNAUTHENTICATED = "16"
 _MAX_MESSAGE_BYTES = 64 << 20
 _WINDOW_BYTES = 4 << 20
 _ID = 1
+
+# At the level DEBUG, hpack logs each header that it encodes, including the credentials.
+_encoding = threading.local()
+logging.getLogger("hpack.hpack").addFilter(lambda _: not getattr(_encoding, "active", False))
 
 
 class Stream:
@@ -51,7 +57,11 @@ class Stream:
         self._http.initiate_connection()
         self._http.update_settings({SettingCodes.INITIAL_WINDOW_SIZE: _WINDOW_BYTES})
         self._http.increment_flow_control_window(_WINDOW_BYTES)
-        self._http.send_headers(_ID, list(headers.items()))
+        try:
+            _encoding.active = True
+            self._http.send_headers(_ID, list(headers.items()))
+        finally:
+            _encoding.active = False
         self.wire = Wire(settings, route, beside)
 
     def register(self, poll: select.poll) -> None:
