@@ -43,7 +43,8 @@ def test_java_and_python_read_each_others_data(client, endpoints, holdfast_comma
     java = Path(os.environ["JAVA_HOME"], "bin/java") if os.environ.get("JAVA_HOME") else "java"
     classes = f"{home}/lib/*:{home}/cli/target/lib/*"
     source = Path(__file__).with_name("JavaPeer.java")
-    with subprocess.Popen([java, *JAVA_OPTIONS.split(), "-cp", classes, source, endpoints, name]) as peer:
+    options = [*JAVA_OPTIONS.split(), "-Dlogback.configurationFile=io/holdfast/conf/logback-tool.xml"]
+    with subprocess.Popen([java, *options, "-cp", classes, source, endpoints, name]) as peer:
         try:
             inbox = client.queue(name + "/to-python")
             until(lambda: inbox.qsize() or peer.poll() is not None)

@@ -32,6 +32,8 @@ def test_plain_values_return_with_their_types(seed):
     for _ in range(300):
         value = random_value(rng)
         assert described(PLAIN.decode(sent(PLAIN.encode(value)))) == described(value)
+        PLAIN.encode_all([value], (batch := pb.ListValue()).elements)
+        assert list(batch.elements) == [PLAIN.encode(value)]
 
 
 @pytest.mark.parametrize("seed", range(4))
@@ -51,6 +53,7 @@ def test_keys_have_the_recorded_bytes_in_every_process(hash_seed):
     assert digest.strip() == "374aee80b4714980"
 
 
+@pytest.mark.filterwarnings("ignore:Unexpected end-group tag")
 def test_damaged_values_decode_or_raise_decoding_error():
     rng, refused = random.Random(1), 0
     for _ in range(1500):

@@ -122,7 +122,7 @@ class Queue(SharedObject[M]):
     def _put(self, items: list[Any], timeout: int | None, delay: int | None = None) -> Plan[int]:
         owner = self._context.runner.owner()
         command = self._command(put={"timeout_nanos": timeout, "owner_tag": owner, "delay_nanos": delay})
-        command.queue.put.values.extend(map(self._context.codec.encode, items))
+        self._context.codec.encode_all(items, command.queue.put.values)
         reply = yield Request(command, waits=True)
         if reply.HasField("timed_out"):
             raise queue.Full

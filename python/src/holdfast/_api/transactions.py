@@ -92,6 +92,9 @@ def commit(
             found[step] = yield from step._finish(request.call, result)
         except (HoldfastError, KeyError) as error:
             found[step] = Failure(error)
+        except BaseException:  # an interrupt while a reference is resolved
+            request.call.abandon()
+            raise
     return TransactionResult(reply.transaction.succeeded, reply.revision, found)
 
 

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
@@ -43,6 +44,16 @@ class Codec:
                     "client with pickle=True."
                 ) from None
         return pickles.write(obj, self.to_reference)
+
+    def encode_all(self, objects: Iterable[Any], values: Any) -> None:
+        """Appends to a repeated field. It writes strings in place, which saves most of the time of a large batch."""
+        for obj in objects:
+            if type(obj) is bytes:
+                values.add().binary = obj
+            elif type(obj) is str and obj.isascii():
+                values.add().text = obj
+            else:
+                values.append(self.encode(obj))
 
     def encode_key(self, obj: Any) -> pb.Value:
         """Returns a key with Python's equality. Raises TypeError if it is unhashable or contains a shared object."""
