@@ -253,7 +253,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
      *
      * @return false if the name does not exist
      * @throws IllegalArgumentException if the time is not positive, or the object is not a value, dict, queue, list,
-     *     namespace, array, event, latch or barrier
+     *     set, namespace, array, event, latch or barrier
      */
     public boolean setTtl(String name, Duration ttl) {
         return executor.execute(expire(name, ExpireObject.newBuilder().setTtlNanos(ttlNanos(ttl))));

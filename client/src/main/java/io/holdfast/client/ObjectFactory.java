@@ -44,6 +44,8 @@ import io.holdfast.client.internal.ratelimiter.RateLimiterKind;
 import io.holdfast.client.internal.ratelimiter.RemoteRateLimiter;
 import io.holdfast.client.internal.semaphore.RemoteSemaphore;
 import io.holdfast.client.internal.semaphore.SemaphoreKind;
+import io.holdfast.client.internal.set.RemoteSet;
+import io.holdfast.client.internal.set.SetKind;
 import io.holdfast.client.internal.value.RemoteValue;
 import io.holdfast.client.internal.value.ValueKind;
 import io.holdfast.client.latch.SharedLatch;
@@ -63,6 +65,7 @@ import io.holdfast.client.ratelimiter.Rate;
 import io.holdfast.client.ratelimiter.SharedRateLimiter;
 import io.holdfast.client.semaphore.SemaphoreOptions;
 import io.holdfast.client.semaphore.SharedSemaphore;
+import io.holdfast.client.set.SharedSet;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.Inspection;
@@ -105,6 +108,7 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
             case RATE_LIMITER -> RateLimiterKind.KIND;
             case VALUE -> ValueKind.KIND;
             case DICT -> DictKind.KIND;
+            case SET -> SetKind.KIND;
             case QUEUE -> QueueKind.KIND;
             case LIST -> ListKind.KIND;
             case NAMESPACE -> NamespaceKind.KIND;
@@ -369,6 +373,25 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
         return RemoteList.open(named(name), elements);
     }
 
+    /**
+     * Opens a set for null and elements of all types that {@link #codec()} supports as keys.
+     *
+     * <p>The caller guarantees that all elements have the type E. For example, an Integer is decoded as Long.
+     */
+    public <E extends @Nullable Object> SharedSet<E> set(String name) {
+        return set(name, anyTypeOrNull());
+    }
+
+    /** Opens a set for null and elements of this type. */
+    public <E> SharedSet<E> set(String name, Class<E> elements) {
+        return set(name, codec(elements));
+    }
+
+    /** Opens a set whose elements are converted with this codec. The set also supports null. */
+    public <E extends @Nullable Object> SharedSet<E> set(String name, Codec<E> elements) {
+        return RemoteSet.open(named(name), elements);
+    }
+
     /** Opens a namespace for attributes of all types that {@link #codec()} supports. */
     public SharedNamespace namespace(String name) {
         return RemoteNamespace.open(named(name), dynamicCodec());
@@ -559,6 +582,21 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
     /** Creates a list whose elements are converted with this codec. The list also supports null. */
     public <E extends @Nullable Object> SharedList<E> newList(Codec<E> elements) {
         return RemoteList.open(anonymous(), elements);
+    }
+
+    /** Creates a set like {@link #set(String)}. */
+    public <E extends @Nullable Object> SharedSet<E> newSet() {
+        return newSet(anyTypeOrNull());
+    }
+
+    /** Creates a set for null and elements of this type. */
+    public <E> SharedSet<E> newSet(Class<E> elements) {
+        return newSet(codec(elements));
+    }
+
+    /** Creates a set whose elements are converted with this codec. The set also supports null. */
+    public <E extends @Nullable Object> SharedSet<E> newSet(Codec<E> elements) {
+        return RemoteSet.open(anonymous(), elements);
     }
 
     /** Creates a namespace like {@link #namespace(String)}. */

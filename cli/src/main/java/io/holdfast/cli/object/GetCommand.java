@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description =
-                "Prints a value, an event, a latch, the value of a leader, or the content of a dict, namespace, list or array.")
+                "Prints a value, an event, a latch, the value of a leader, or the content of a dict, set, namespace, list or array.")
 public final class GetCommand extends ObjectSubcommand {
     @Parameters(
             index = "1",
@@ -62,6 +62,7 @@ public final class GetCommand extends ObjectSubcommand {
                         .value();
             case EVENT -> client.event(name).isSet();
             case DICT -> dict(client).copy();
+            case SET -> client.set(name).copy();
             case NAMESPACE -> client.namespace(name).asMap();
             case LIST -> client.list(name).copy();
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());

@@ -21,5 +21,6 @@ public enum ObjectKind {
     LOCK_TABLE,
     ELECTION,
     RATE_LIMITER,
-    READ_WRITE_LOCK
+    READ_WRITE_LOCK,
+    SET
 }

@@ -19,7 +19,10 @@ public interface Change<K, V> {
         CREATED,
         /** The name was deleted. This is the last change of the object. */
         DELETED,
-        /** An entry of a dict or a namespace was written, even if it had this value before. Has a key and a value. */
+        /**
+         * An entry of a dict or a namespace was written, even if it had this value before. Has a key and a value. For a
+         * set, the key is a new element, and the value is null.
+         */
         PUT,
         /** An entry was removed. Has a key and a {@linkplain Change#cause cause}. */
         REMOVED,

@@ -53,6 +53,11 @@ public final class ContentCodec<T extends @Nullable Object> {
         });
     }
 
+    /** Returns a codec for a part that is always null, such as the value in the change of a set. */
+    public static ContentCodec<Void> onlyNull() {
+        return of(none().codec);
+    }
+
     /** Encodes a value that is going to be stored. */
     public Value encode(T value) {
         return RoundTrip.encode(codec, value);

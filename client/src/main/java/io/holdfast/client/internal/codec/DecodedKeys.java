@@ -29,7 +29,7 @@ public final class DecodedKeys {
     }
 
     /** Returns a modifiable set of the keys. */
-    static <K extends @Nullable Object> Set<K> set(List<K> keys) {
+    public static <K extends @Nullable Object> Set<K> set(List<K> keys) {
         Set<K> set = Collections.newSetFromMap(DecodedKeys.<K, Boolean>emptyFor(keys));
         set.addAll(keys);
         return set;
