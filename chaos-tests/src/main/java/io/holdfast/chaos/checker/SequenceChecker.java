@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Checks lists, and the keys of dicts, to which workers only append. */
+/** Checks lists, sets, and the keys of dicts, to which workers only append. */
 final class SequenceChecker implements Checker {
 
     @Override
     public String description() {
-        return "Lists and dicts keep each appended element once, in the order of the appends.";
+        return "Lists, sets and dicts keep each appended element once, in the order of the appends.";
     }
 
     @Override
     public void check(History history, Findings findings) {
-        for (List<Operation> sequence : history.objects("list", "dict-order")) {
+        for (List<Operation> sequence : history.objects("list", "dict-order", "set")) {
             List<Operation> reads = Select.sorted(
                     Select.ok(sequence, "read"), read -> read.result().size());
             Select.neighbours(

@@ -117,7 +117,13 @@ final class DataGates implements Gates {
                     inStateMachine(
                             "list/ListMachine.java",
                             "elements.insert(elements.size(), values);",
-                            "elements.insert(elements.size() == 30 ? 0 : elements.size(), values);")));
+                            "elements.insert(elements.size() == 30 ? 0 : elements.size(), values);")),
+            new RedGate(
+                    "set-element-repeated",
+                    "sequence",
+                    "set",
+                    "",
+                    inStateMachine("dict/SetMachine.java", "!isRemoval && entry == null", "!isRemoval")));
 
     @Override
     public List<RedGate> gates() {
