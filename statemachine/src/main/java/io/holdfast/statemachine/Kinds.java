@@ -292,8 +292,17 @@ public final class Kinds implements KindRegistry {
             case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
             case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
             case CONDITION, BARRIER, ELECTION -> false;
-            case OPEN, CREATE, DELETE, EXPIRE, DROP, RETAIN, CANCEL, TRANSACTION, SUBSCRIBE, REFUSED, OPERATION_NOT_SET ->
-                false;
+            case OPEN,
+                    CREATE,
+                    DELETE,
+                    EXPIRE,
+                    DROP,
+                    RETAIN,
+                    CANCEL,
+                    TRANSACTION,
+                    SUBSCRIBE,
+                    REFUSED,
+                    OPERATION_NOT_SET -> false;
         };
     }
 

@@ -457,6 +457,7 @@ public final class Script {
             case LOCK -> KindDsls.reply(this, "lock", reply);
             case VALUE -> KindDsls.reply(this, "value", reply);
             case DICT -> KindDsls.reply(this, "dict", reply);
+            case SET -> KindDsls.reply(this, "set", reply);
             case SEMAPHORE -> KindDsls.reply(this, "semaphore", reply);
             case CONDITION -> KindDsls.reply(this, "condition", reply);
             case BARRIER -> KindDsls.reply(this, "barrier", reply);

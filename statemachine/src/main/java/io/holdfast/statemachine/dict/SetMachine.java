@@ -76,7 +76,10 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
         long removed = set.getSize() + added - after.getSize();
         if (added > 0 || removed > 0) {
             reply.setAdded(added).setRemoved(removed).setVersion(context.revision());
-            write(context, object, after.toBuilder().setVersion(context.revision()).build());
+            write(
+                    context,
+                    object,
+                    after.toBuilder().setVersion(context.revision()).build());
         }
         return new CommandOutcome.Done(Reply.newBuilder().setSet(reply.setDone(true)));
     }
@@ -118,7 +121,10 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
 
     @Override
     public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
-        insert(context, object, DictRow.newBuilder().setContents(context.revision()).build());
+        insert(
+                context,
+                object,
+                DictRow.newBuilder().setContents(context.revision()).build());
         return null;
     }
 
@@ -140,7 +146,8 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
             case SIZE -> Answer.newBuilder().setSet(answer.setSize(set.getSize()));
             case CONTAINS ->
                 converted(
-                        DictQueryHandler.containsKey(view, set, query.getContains().getElement()),
+                        DictQueryHandler.containsKey(
+                                view, set, query.getContains().getElement()),
                         dict -> answer.setContains(dict.getContains()));
             case PAGE -> {
                 DictPage page = DictPage.newBuilder()

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.protocol.v1.Value;
@@ -142,10 +143,11 @@ public final class UsageRecount {
 
     private long contents(long id, ObjectRow object) {
         return switch (object.getKind()) {
-            case KIND_DICT ->
+            case KIND_DICT, KIND_SET ->
                 sum(
                         Tables.DICT_ENTRIES,
-                        head(Tables.DICTS, id).getContents(),
+                        head(object.getKind() == Kind.KIND_SET ? Tables.SETS : Tables.DICTS, id)
+                                .getContents(),
                         entry ->
                                 entry.key().lengthAfter(1) + element(entry.row().getValue()));
             case KIND_NAMESPACE ->

@@ -312,6 +312,21 @@ class AdmissionTest {
     }
 
     @Test
+    void elementsOfASet_countAsEntries_andTheirPartsCountTogether() {
+        Command.Builder command = command();
+        var update = command.getSetBuilder().getUpdateBuilder();
+        update.addAllAdd(Collections.nCopies(Limits.UPDATE_ENTRIES, SMALL));
+        assertThat(admission.admit(command.build()).hasSet()).isTrue();
+        update.addRemove(SMALL);
+        assertThat(refusalOf(command.build()).getBound()).isEqualTo("update-entries");
+
+        Value.Builder list = Value.newBuilder();
+        list.getListBuilder().addAllElements(Collections.nCopies(1_000, integer(1)));
+        update.clear().addAllRemove(Collections.nCopies(Limits.VALUE_PARTS / 1_000 + 1, list.build()));
+        assertThat(refusalOf(command.build()).getBound()).isEqualTo("value-parts");
+    }
+
+    @Test
     void acknowledgements_overTheLimitOfACommand_areRefused() {
         Command.Builder most =
                 command().setDict(dict().setUpdate(DictUpdate.newBuilder().addEntries(entry(SMALL))));

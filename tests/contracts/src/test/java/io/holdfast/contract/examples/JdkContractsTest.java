@@ -60,7 +60,7 @@ class JdkContractsTest {
 
     @Test
     void everyMethod_hasARow() throws ClassNotFoundException {
-        assertThat(ROWS).hasSize(15);
+        assertThat(ROWS).hasSize(16);
         for (Map.Entry<String, List<String>> type : ROWS.entrySet()) {
             String methods = type.getValue().stream().map(row -> cells(row)[1]).collect(Collectors.joining());
             Set<String> missing = new TreeSet<>();
