@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.DictAnswer;
@@ -14,6 +13,7 @@ import io.holdfast.protocol.v1.NullValue;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.SetAnswer;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetElements;
 import io.holdfast.protocol.v1.SetInspection;
 import io.holdfast.protocol.v1.SetQuery;

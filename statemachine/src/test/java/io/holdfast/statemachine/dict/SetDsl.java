@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetParameters;
 import io.holdfast.protocol.v1.SetPop;
 import io.holdfast.protocol.v1.SetReply;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetPop;
 import io.holdfast.protocol.v1.SetUpdate;
 import io.holdfast.protocol.v1.Value;

@@ -4,7 +4,6 @@ package io.holdfast.statemachine.dict;
 import static io.holdfast.statemachine.world.Violation.unless;
 
 import com.google.protobuf.MessageLite;
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Kind;
@@ -13,6 +12,7 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.SetAnswer;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetElements;
 import io.holdfast.protocol.v1.SetQuery;
 import io.holdfast.protocol.v1.SetReply;

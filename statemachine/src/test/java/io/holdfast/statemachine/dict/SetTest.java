@@ -4,7 +4,6 @@ package io.holdfast.statemachine.dict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
@@ -13,6 +12,7 @@ import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetElements;
 import io.holdfast.protocol.v1.SetPage;
 import io.holdfast.protocol.v1.SetQuery;

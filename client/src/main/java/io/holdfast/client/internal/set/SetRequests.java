@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.set;
 
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
@@ -14,6 +13,7 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.SetAnswer;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetContains;
 import io.holdfast.protocol.v1.SetElements;
 import io.holdfast.protocol.v1.SetPage;
