@@ -85,7 +85,7 @@ public final class ClusterVersions {
     /** Version from which there are rate limiters. */
     public static final int RATE_LIMITERS = 7;
 
-    /** Version from which a Value can have the typecode for any value. */
+    /** Version from which a Value can have the typecode for any value, and an object can have an attachment. */
     public static final int ANY_VALUES = 8;
 
     /** Version from which the refusal of a step says so if its command to a list needs several entries. */

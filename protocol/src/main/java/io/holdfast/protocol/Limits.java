@@ -128,6 +128,9 @@ public final class Limits {
     public static final int KEY_PREFIX_BYTES = 512;
     /** Maximum size of the encoded value of a candidate in an election, in bytes. */
     public static final int CANDIDATE_BYTES = 4 << 10;
+
+    /** Maximum size of the encoded attachment of an object, in bytes. */
+    public static final int ATTACHMENT_BYTES = 64 << 10;
     /** Maximum size of a frame of a session's stream, in bytes. */
     public static final int FRAME_BYTES = 3 << 20;
 

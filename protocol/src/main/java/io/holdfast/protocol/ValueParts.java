@@ -16,10 +16,10 @@ public final class ValueParts {
 
     private ValueParts() {}
 
-    /** Returns the parts of a value; 0 unless it is a list or a map. */
+    /** Returns the parts of a value; those of an opaque value are its references. */
     public static int of(Value value) {
         if (!value.hasList() && !value.hasMap()) {
-            return 0;
+            return value.getOpaque().getReferencesCount();
         }
         int parts = 0;
         for (Value element : value.getList().getElementsList()) {

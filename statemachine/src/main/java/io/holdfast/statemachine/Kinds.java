@@ -146,8 +146,11 @@ public final class Kinds implements KindRegistry {
             case DELETE ->
                 general(context -> context.objects().delete(command.getDelete().getName()));
             case EXPIRE -> general(context -> context.objects().expiry().set(command.getExpire()));
+            case RETAIN ->
+                general(context -> context.handles()
+                        .retain(new ObjectId(command.getRetain().getObject())));
             case DROP ->
-                general(context -> context.objects()
+                general(context -> context.handles()
                                 .drop(new ObjectId(command.getDrop().getObject())))
                         .givingBackIf(true);
             case CANCEL ->
@@ -157,7 +160,6 @@ public final class Kinds implements KindRegistry {
             case SUBSCRIBE ->
                 general(context ->
                         context.feeds().subscribe(command.getSubscribe().getFeed()));
-            case RETAIN -> general(context -> CommandOutcome.unsupported());
             case REFUSED -> general(context -> new CommandOutcome.Refused(command.getRefused()));
             case OPERATION_NOT_SET -> general(context -> CommandOutcome.unsupported());
             case LOCK -> {

@@ -22,6 +22,7 @@ import io.holdfast.statemachine.core.Feeds;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.core.SingleValue;
 import io.holdfast.statemachine.lock.LockTableMachine;
 import io.holdfast.statemachine.rows.NameRow;
 import io.holdfast.statemachine.rows.ObjectRow;
@@ -97,6 +98,9 @@ final class QueryHandler {
                 .setParameters(row.getParameters())
                 .setCreated(object.value())
                 .addAllFeeds(Feeds.inspect(context, row.getName()));
+        if (row.getAttached()) {
+            inspection.getParametersBuilder().setAttachment(SingleValue.ATTACHMENT.of(context.view(), object));
+        }
         if (row.getDeadline() != 0) {
             inspection.setTtlNanos(Math.max(0, row.getDeadline() - context.now()));
         }

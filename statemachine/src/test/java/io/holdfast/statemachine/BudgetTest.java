@@ -14,6 +14,7 @@ import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.protocol.v1.RetainHandle;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.barrier.BarrierDsl;
 import io.holdfast.statemachine.core.ApplyResult;
@@ -425,6 +426,11 @@ class BudgetTest {
         Command.Builder creating =
                 Command.newBuilder().setCreate(CreateObject.newBuilder().setParameters(DictDsl.PARAMETERS));
         assertThat(refusal(creating).getBound()).isEqualTo("handles-per-session");
+        RetainHandle.Builder retain =
+                RetainHandle.newBuilder().setObject(object("L").value());
+        assertThat(refusal(Command.newBuilder().setRetain(retain)).getBound()).isEqualTo("handles-per-session");
+        assertThat(refusal(EventDsl.await(object("E")).setRetainResults(true)).getBound())
+                .isEqualTo("handles-per-session");
         change(row -> row.setHoldings(Limits.HOLDINGS_PER_SESSION));
         assertThat(refusal(LockDsl.acquire(object("L"))).getBound()).isEqualTo("holdings-per-session");
         change(row -> row.setWaiting(Limits.WAITS_PER_SESSION));

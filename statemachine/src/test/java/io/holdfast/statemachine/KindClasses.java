@@ -20,7 +20,8 @@ public final class KindClasses {
      */
     public static <T> Map<Kind, T> find(String suffix, Class<T> type) {
         Map<Kind, T> found = new EnumMap<>(Kind.class);
-        for (FieldDescriptor parameters : Parameters.getDescriptor().getFields()) {
+        for (FieldDescriptor parameters :
+                Parameters.getDescriptor().getOneofs().get(0).getFields()) {
             Kind kind = kind(parameters.getName());
             String name = new Kinds().of(kind).getClass().getPackageName() + "."
                     + parameters.getMessageType().getName().replace("Parameters", suffix);

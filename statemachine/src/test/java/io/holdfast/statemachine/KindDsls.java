@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.RetainHandle;
 import io.holdfast.statemachine.history.Watcher;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ final class KindDsls {
 
     /** Returns the command that the words of a line describe, without the name of the session. */
     static Command.Builder command(Script script, List<String> words) {
+        if (words.get(0).equals("keeping")) {
+            return command(script, words.subList(1, words.size())).setRetainResults(true);
+        }
         if (words.get(0).equals("tx")) {
             return TransactionDsl.command(script, words.subList(1, words.size()));
         }
@@ -40,6 +44,10 @@ final class KindDsls {
                 Command.newBuilder()
                         .setDrop(DropHandle.newBuilder()
                                 .setObject(script.object(rest.get(0)).value()));
+            case "retain" ->
+                Command.newBuilder()
+                        .setRetain(RetainHandle.newBuilder()
+                                .setObject(script.object(rest.get(0)).value()));
             case "delete" -> Script.deleting(rest.get(0));
             case "subscribe" -> Watcher.subscribing(rest.get(0));
             case "ttl" -> {
@@ -56,7 +64,13 @@ final class KindDsls {
     }
 
     private static Parameters parameters(Script script, List<String> words) {
-        return of(words.get(1)).parameters(script, words.subList(2, words.size()));
+        List<String> own = until(words, "attach");
+        Parameters parameters = of(own.get(1)).parameters(script, own.subList(2, own.size()));
+        return own.size() == words.size()
+                ? parameters
+                : parameters.toBuilder()
+                        .setAttachment(script.value(words.get(own.size() + 1)))
+                        .build();
     }
 
     private static List<String> until(List<String> words, String option) {

@@ -60,7 +60,8 @@ import java.util.stream.Stream;
  * command is a guard, and {@code ack 1,2} acknowledges outcomes. {@code a received 1,2} acknowledges them without a
  * command. {@code a create X lock} creates an anonymous object, which the script calls X. {@code a drop X} drops the
  * handle to it. {@code a ttl D 5s} sets the time to live of a name, and {@code a ttl D} removes it. Other lines are
- * {@code tick 5s}, {@code close a}, {@code expire a b} and {@code restart}.
+ * {@code tick 5s}, {@code close a}, {@code expire a b} and {@code restart}. {@code a retain X} retains a handle, {@code
+ * keeping} before a command retains its results, and {@code attach v} ends parameters with an attachment.
  */
 public final class Script {
     public static final long SECOND = 1_000_000_000L;

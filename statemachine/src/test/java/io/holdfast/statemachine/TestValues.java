@@ -14,14 +14,17 @@ import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Text form of values, without spaces: {@code null true 7 2.5 nan 'text' 0x00ff [1,2] {'k':1} @name codec!text}, and
- * {@code ?} for a value without a type.
+ * {@code ?} for a value without a type. Also the tuple {@code (1,2)}, the set {@code <1,2>}, the canonical {@code
+ * codec!=text}, {@code codec!text&name} with a reference, {@code @name^4} with a kind, and {@code 1~original}.
  */
 public final class TestValues {
     private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final String ENDS = ",])>}:";
 
     private final String text;
     private final Function<String, ObjectId> names;
@@ -64,17 +67,24 @@ public final class TestValues {
     }
 
     private Value read() {
-        return switch (text.charAt(at)) {
-            case '[' -> list();
+        Value value = switch (text.charAt(at)) {
+            case '[' -> list(ListValue.Flavor.LIST, ']');
+            case '(' -> list(ListValue.Flavor.TUPLE, ')');
+            case '<' -> list(ListValue.Flavor.SET, '>');
             case '{' -> map();
             case '\'' -> quoted();
-            default -> word(upTo(",]}:"));
+            default -> word(upTo(ENDS + "~"));
         };
+        return text.startsWith("~", at)
+                ? value.toBuilder()
+                        .setOriginal(ByteString.copyFromUtf8(upTo(ENDS).substring(1)))
+                        .build()
+                : value;
     }
 
-    private Value list() {
-        ListValue.Builder list = ListValue.newBuilder();
-        for (at++; text.charAt(at) != ']'; skip(',')) {
+    private Value list(ListValue.Flavor flavor, char end) {
+        ListValue.Builder list = ListValue.newBuilder().setFlavor(flavor);
+        for (at++; text.charAt(at) != end; skip(',')) {
             list.addElements(read());
         }
         at++;
@@ -116,7 +126,7 @@ public final class TestValues {
     private Value word(String word) {
         Value.Builder value = Value.newBuilder();
         if (word.startsWith("@")) {
-            return reference(names.apply(word.substring(1)));
+            return value.setReference(named(word.substring(1))).build();
         }
         if (word.startsWith("0x")) {
             return value.setBinary(bytes(word.substring(2))).build();
@@ -126,8 +136,13 @@ public final class TestValues {
         }
         if (word.indexOf('!') >= 0) {
             String[] parts = word.split("!", 2);
-            return value.setOpaque(Opaque.newBuilder().setCodec(parts[0]).setPayload(ByteString.copyFromUtf8(parts[1])))
-                    .build();
+            String[] content = parts[1].split("&", -1);
+            Opaque.Builder opaque = value.getOpaqueBuilder()
+                    .setCodec(parts[0])
+                    .setPayload(ByteString.copyFromUtf8(content[0]))
+                    .setCanonical(content[0].startsWith("="));
+            Stream.of(content).skip(1).forEach(name -> opaque.addReferences(named(name)));
+            return value.build();
         }
         return switch (word) {
             case "?" -> value.build();
@@ -138,6 +153,13 @@ public final class TestValues {
             case "-inf" -> value.setReal(Double.NEGATIVE_INFINITY).build();
             default -> number(word);
         };
+    }
+
+    private Reference.Builder named(String word) {
+        String[] parts = word.split("\\^", 2);
+        return Reference.newBuilder()
+                .setObject(names.apply(parts[0]).value())
+                .setKind(parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
     }
 
     private static Value number(String word) {
@@ -166,6 +188,14 @@ public final class TestValues {
     }
 
     public static String tell(Value value, Function<ObjectId, String> names) {
+        return content(value, names)
+                + (value.getOriginal().isEmpty()
+                        ? ""
+                        : "~" + value.getOriginal().toStringUtf8());
+    }
+
+    private static String content(Value value, Function<ObjectId, String> names) {
+        int flavor = value.getList().getFlavorValue();
         return switch (value.getKindCase()) {
             case NULL -> "null";
             case BOOLEAN -> String.valueOf(value.getBoolean());
@@ -180,7 +210,8 @@ public final class TestValues {
             case LIST ->
                 value.getList().getElementsList().stream()
                         .map(element -> tell(element, names))
-                        .collect(Collectors.joining(",", "[", "]"));
+                        .collect(Collectors.joining(
+                                ",", "[(<<".substring(flavor, flavor + 1), "])>>".substring(flavor, flavor + 1)));
             case MAP ->
                 value.getMap().getEntriesList().stream()
                         .map(entry -> tell(entry.getKey(), names) + ":" + tell(entry.getValue(), names))

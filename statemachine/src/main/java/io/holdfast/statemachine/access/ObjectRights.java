@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * rights of the objects that have stored it, and a session with a handle has all rights to it. Only the first container
  * passes on the right to manage, so a user cannot gain that right by storing the object in a container of its own.
  * A grant for the empty prefix covers anonymous objects too. Handles, and containers other than the homes of the
- * object, count only while their {@link Bases} hold.
+ * object, count only while their {@link Bases} hold. A retained handle gives no right to manage.
  */
 public record ObjectRights(Policy policy, View view, Caller caller) {
     /** Number of the latest containers that an object records besides its first one. */
@@ -127,6 +127,13 @@ public record ObjectRights(Policy policy, View view, Caller caller) {
         return HandleRow.newBuilder()
                 .addAllBases(taken == null ? Bases.NEVER : new Bases(this).toStore(taken, List.of()))
                 .build();
+    }
+
+    /** Returns the bases of a handle that the caller retains: those of its rights to read and to write the object. */
+    public List<Basis> basesToRetain(long object) {
+        List<Basis> read = bases(Right.RIGHT_READ, object);
+        List<Basis> write = bases(Right.RIGHT_WRITE, object);
+        return read == null || write == null ? Bases.NEVER : new Bases(this).toStore(read, write);
     }
 
     /**

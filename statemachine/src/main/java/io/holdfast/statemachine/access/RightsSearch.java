@@ -103,7 +103,9 @@ final class RightsSearch {
             return new Found(step, name, null);
         }
         HandleRow handle = name.isEmpty() ? rights.handle(step.object()) : null;
-        if (handle != null && bases.hold(handle.getBasesCount() == 0 ? row.getOriginList() : handle.getBasesList())) {
+        if (handle != null
+                && !(handle.getRetained() && right == Right.RIGHT_MANAGE)
+                && bases.hold(handle.getBasesCount() == 0 ? row.getOriginList() : handle.getBasesList())) {
             return new Found(step, name, handle);
         }
         int containers = right == Right.RIGHT_MANAGE ? Math.min(1, row.getContainersCount()) : row.getContainersCount();

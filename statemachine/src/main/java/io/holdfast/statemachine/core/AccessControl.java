@@ -134,6 +134,18 @@ public final class AccessControl {
         return recordsBases() ? rights(session).newHandle(object.value()) : HandleRow.getDefaultInstance();
     }
 
+    /** Returns why a session may not retain a handle to the object; null if it may. */
+    @Nullable
+    Refusal retainRefusal(SessionId session, ObjectId object) {
+        return policy.isEnabled() ? rights(session).referenceRefusal(object.value()) : null;
+    }
+
+    /** Returns the row for a handle that a session retains. */
+    HandleRow retainedHandle(SessionId session, ObjectId object) {
+        List<Basis> bases = recordsBases() ? rights(session).basesToRetain(object.value()) : List.of();
+        return HandleRow.newBuilder().setRetained(true).addAllBases(bases).build();
+    }
+
     /** Returns the bases on which the current command connects a new queue to its dead-letter queue. */
     public List<Basis> deadLetterBases(long deadLetter) {
         return deadLetter != 0 && sharer instanceof CommandSharer command

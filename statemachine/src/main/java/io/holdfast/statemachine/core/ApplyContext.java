@@ -24,6 +24,7 @@ public final class ApplyContext extends EntryContext {
     private final Replies replies = new Replies(this);
     private final ReturnableOutcomes returnables = new ReturnableOutcomes(this);
     private final ObjectRegistry objects = new ObjectRegistry(this);
+    private final Handles handles = new Handles(this);
     private final ReferenceCounts references = new ReferenceCounts(this);
     private final GarbageCollector garbage = new GarbageCollector(this);
     private final Sweeps sweeps = new Sweeps(this);
@@ -45,6 +46,11 @@ public final class ApplyContext extends EntryContext {
     /** Returns the names of objects. */
     public ObjectRegistry objects() {
         return objects;
+    }
+
+    /** Returns the handles of sessions. */
+    public Handles handles() {
+        return handles;
     }
 
     /** Returns the reference counts of objects. */

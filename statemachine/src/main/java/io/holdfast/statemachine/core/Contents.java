@@ -26,6 +26,8 @@ public enum Contents {
     QUEUE_CONSUMERS(8, Kind.KIND_QUEUE),
     /** Rounds of a barrier. */
     BARRIER_ROUNDS(9, Kind.KIND_BARRIER),
+    /** Attachment of a deleted object of any kind, and the content of a Value that stores any value. */
+    SINGLE_VALUES(90, Kind.KIND_VALUE),
     /** Keys of a lock table, under the id of the table. */
     LOCK_KEYS(14, Kind.KIND_LOCK_TABLE),
     /** Keys of the entries of a dict that end with a session. */

@@ -299,8 +299,13 @@ public final class EntryApplier {
                 return denied;
             }
             CommandOutcome refusal = context.guards().refusal(command.getGuardsList());
+            if (refusal == null && command.getRetainResults()) {
+                refusal = context.sessions().handleRefusal();
+                context.handles().setRetainsResults(true);
+            }
             return refusal != null ? refusal : call.machine().apply(context);
         } finally {
+            context.handles().setRetainsResults(false);
             context.access().end();
         }
     }

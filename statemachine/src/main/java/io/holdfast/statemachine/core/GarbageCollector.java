@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.core;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.statemachine.log.CollectGarbage;
 import io.holdfast.statemachine.rows.GarbagePendingRow;
@@ -217,6 +218,9 @@ final class GarbageCollector {
         ObjectId object = new ObjectId(pending.getObject());
         ObjectRow row = ObjectRegistry.require(context.rows(), object);
         Key from = pending.getFrom().isEmpty() ? null : Key.of(pending.getFrom());
+        if (from == null) {
+            SingleValue.references(context.rows(), object, row).forEach(marks::reach);
+        }
         ReferencePage page = context.machine(row.getKind()).trace(context.rows(), object, from, limit);
         page.references().forEach(marks::reach);
         Key next = page.next();
@@ -240,6 +244,9 @@ final class GarbageCollector {
                 marks.write(seen.setUnreached(seen.getUnreached() + 1));
                 context.nextRevision(); // the new contents of the object get a number of their own
                 context.machine(row.row().getKind()).releaseContents(context, object);
+                if (context.version() >= ClusterVersions.ANY_VALUES && !context.mayContinue()) {
+                    return; // a Value moves its content, which may be large
+                }
             }
         }
         if (rows.size() < limit) {

@@ -7,7 +7,6 @@ import com.google.protobuf.Parser;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
-import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.ObjectCreated;
@@ -30,7 +29,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names of objects, and handles of sessions to objects without a name. An object exists while it has a name, another
+ * Creates objects, and binds and removes their names. An object exists while it has a name, another
  * object refers to it, or a session has a handle to it ({@link ReferenceCounts}).
  */
 public final class ObjectRegistry {
@@ -128,34 +127,8 @@ public final class ObjectRegistry {
             return refusal;
         }
         ObjectId object = new ObjectId(context.revision());
-        addHandle(context.session(), object);
+        context.handles().add(context.session(), object);
         return opened(object, true);
-    }
-
-    /** Removes the session's handle to an anonymous object, and returns whether it had one. */
-    public CommandOutcome drop(ObjectId object) {
-        Key handle = handle(context.session(), object);
-        if (context.rows().get(Tables.HANDLES, handle) == null) {
-            return CommandOutcome.decided(false);
-        }
-        context.rows().delete(Tables.HANDLES, handle);
-        context.sessions().count(context.session(), handle, -1);
-        context.references().release(object);
-        return CommandOutcome.decided(true);
-    }
-
-    /** Creates a handle to the object for the session. */
-    void addHandle(SessionId session, ObjectId object) {
-        context.rows()
-                .insert(
-                        Tables.HANDLES,
-                        handle(session, object),
-                        context.access().newHandle(session, object));
-        context.sessions().count(session, handle(session, object), +1);
-    }
-
-    private static Key handle(SessionId session, ObjectId object) {
-        return Tables.HANDLES.key(session.value(), object.value());
     }
 
     private static CommandOutcome unsupportedParameters(String object) {
@@ -177,14 +150,23 @@ public final class ObjectRegistry {
     }
 
     private @Nullable CommandOutcome createRows(Kind kind, Parameters parameters, ObjectRow.Builder row) {
-        KindMachine machine = context.machine(kind);
         ObjectId object = new ObjectId(context.revision());
-        CommandOutcome refusal = machine.create(context, object, parameters);
+        CommandOutcome refusal =
+                parameters.hasAttachment() ? SingleValue.ATTACHMENT.refusal(context, parameters.getAttachment()) : null;
+        refusal = refusal != null ? refusal : context.machine(kind).create(context, object, parameters);
         if (refusal == null) {
-            row.setKind(kind).setParameters(machine.persistentParameters(parameters));
+            row.setKind(kind).setParameters(persistent(kind, parameters)).setAttached(parameters.hasAttachment());
             context.rows().insert(Tables.OBJECTS, key(object), row.build());
+            if (parameters.hasAttachment()) {
+                SingleValue.ATTACHMENT.store(context, object, parameters.getAttachment());
+            }
         }
         return refusal;
+    }
+
+    private Parameters persistent(Kind kind, Parameters parameters) {
+        return context.machine(kind)
+                .persistentParameters(parameters.toBuilder().clearAttachment().build());
     }
 
     private CommandOutcome create(String name, Kind kind, Parameters parameters, long ttlNanos) {
@@ -216,7 +198,7 @@ public final class ObjectRegistry {
                     "'" + name + "' is " + withArticle(row.getKind()) + ", not " + withArticle(kind)
                             + ". Use another name, or delete the object first.");
         }
-        Parameters requested = context.machine(kind).persistentParameters(parameters);
+        Parameters requested = persistent(kind, parameters);
         if (!row.getParameters().equals(requested)) {
             return CommandOutcome.refused(
                     RefusalCode.OBJECT_MISMATCH,

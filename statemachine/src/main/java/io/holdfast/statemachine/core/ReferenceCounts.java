@@ -93,7 +93,7 @@ public final class ReferenceCounts {
             release(object);
             return;
         }
-        context.objects().addHandle(taker, object);
+        context.handles().add(taker, object);
         context.garbage().reach(object);
     }
 
@@ -120,6 +120,7 @@ public final class ReferenceCounts {
         }
         context.garbage().deleted(object);
         boolean mayHaveWaiters = context.machine(row.getKind()).destroy(context, object);
+        SingleValue.abandon(context, object, row);
         context.rows().delete(Tables.OBJECTS, ObjectRegistry.key(object));
         if (mayHaveWaiters) {
             context.deferred().refuseWaiters(object, null);

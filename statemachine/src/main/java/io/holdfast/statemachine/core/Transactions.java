@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
@@ -16,6 +17,8 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.CommandOutcome.Done;
 import io.holdfast.statemachine.core.CommandOutcome.Refused;
+import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Tables;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -125,7 +128,9 @@ public final class Transactions {
     /** Runs the steps, and adds their results. Returns a refusal; null if all have taken effect. */
     private @Nullable CommandOutcome runAll(List<Step> steps, TransactionReply.Builder reply) {
         long bytes = 0;
+        boolean retains = context.handles().retainsResults();
         for (Step step : steps) {
+            context.handles().setRetainsResults(retains && !step.message().getDiscardResult());
             StepResult.Builder result = StepResult.newBuilder();
             CommandOutcome refusal = step.query() != null ? read(step, result) : write(step, result);
             if (refusal != null) {
@@ -147,6 +152,9 @@ public final class Transactions {
     private @Nullable CommandOutcome read(Step step, StepResult.Builder result) {
         Answer.Builder answer = Objects.requireNonNull(step.query()).machine().apply(context.readContext());
         result.setAnswer(answer.setRevision(context.revision()));
+        if (context.handles().retainsResults()) {
+            context.handles().retainAll(context.session(), result.getAnswer());
+        }
         return answer.hasRefused() ? new Refused(answer.getRefused()) : null;
     }
 
@@ -160,6 +168,11 @@ public final class Transactions {
         if (outcome instanceof Refused) {
             return outcome;
         }
+        if (outcome instanceof CommandOutcome.Parked && isTooLargeForAStep(command)) {
+            return CommandOutcome.refused(
+                    RefusalCode.WOULD_WAIT,
+                    "It reads or moves more elements of the list than a transaction can. Send it alone.");
+        }
         if (!(outcome instanceof Done done) || done.reply().hasTimedOut() || isDelayed(done.reply())) {
             return CommandOutcome.refused(
                     RefusalCode.WOULD_WAIT, "It cannot take effect at once. Try again later, or send it alone.");
@@ -171,6 +184,15 @@ public final class Transactions {
         }
         result.setReply(done.reply().setRevision(revision));
         return null;
+    }
+
+    /** Returns whether a parked command waits for no other one, so that it would be parked in each attempt. */
+    private boolean isTooLargeForAStep(Command parked) {
+        if (!parked.hasList() || context.version() < ClusterVersions.LARGE_STEP_REFUSALS) {
+            return false;
+        }
+        Key list = Tables.LISTS.key(parked.getList().getObject());
+        return context.rows().require(Tables.LISTS, list).getWaiters().getLength() == 1;
     }
 
     /** Returns whether permits of a rate limiter are not usable now, which is when the other steps take effect. */

@@ -20,6 +20,7 @@ import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.statemachine.rows.ValueRow;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
@@ -57,6 +58,7 @@ final class UsageRules {
             Tables.NAMESPACE_ATTRIBUTES,
             Tables.ARRAYS,
             Tables.ARRAY_CHUNKS,
+            Tables.SINGLE_VALUES,
             Tables.QUEUE_DELAYED,
             Tables.BUCKETS);
 
@@ -76,9 +78,11 @@ final class UsageRules {
         if (row instanceof Outcome outcome) {
             return inTransit(outcome.getDone());
         } else if (row instanceof DictEntryRow entry) {
-            return key.lengthAfter(1) + bytes(entry.getValue());
+            return key.lengthAfter(1) + entry.getOriginalBytes() + bytes(entry.getValue());
         } else if (row instanceof QueueItemRow item) {
             return bytes(item.getValue());
+        } else if (row instanceof ValueRow single) {
+            return bytes(single.getValue());
         } else if (row instanceof WaiterRow waiter) {
             return parked(waiter);
         } else if (row instanceof ListRow list) {

@@ -133,6 +133,7 @@ public final class WaiterQueues {
         row.setSession(session.value())
                 .setSequence(context.sequence())
                 .setSince(context.now())
+                .setRetainResults(context.handles().retainsResults())
                 .setDeadline(timeout.isGiven() ? context.timers().deadlineIn(timeout.nanos()) : 0);
         context.sessions().countWaiting(session, +1);
         if (Sessions.waiting(context.rows(), session) > Limits.UNREPORTED_WAITS) {
@@ -287,6 +288,9 @@ public final class WaiterQueues {
     }
 
     private void complete(Waiter waiter, CommandOutcome outcome) {
+        if (waiter.row().getRetainResults() && outcome instanceof CommandOutcome.Done done) {
+            context.handles().retainAll(waiter.session(), done.reply().build());
+        }
         context.replies().store(waiter.session(), waiter.row().getSequence(), outcome, context.revision());
     }
 

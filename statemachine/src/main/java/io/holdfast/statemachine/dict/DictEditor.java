@@ -97,6 +97,8 @@ final class DictEditor {
                 .setRevision(context.version() >= ClusterVersions.TRANSACTIONS ? context.revision() : 0)
                 .setDeadline(ttl == 0 ? 0 : context.timers().deadlineIn(ttl))
                 .setKeyFingerprint(previous == null ? key.getFingerprint() : previous.getKeyFingerprint())
+                .setOriginalBytes(
+                        Math.max(key.getOriginal().size(), previous == null ? 0 : previous.getOriginalBytes()))
                 .setSession(binding == null ? 0 : context.session().value())
                 .setTag(binding == null ? 0 : binding.getTag())
                 .build();

@@ -57,6 +57,7 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     protected CommandOutcome apply(ApplyContext context, ObjectId object, DictRow dict, DictCommand command) {
         DictEditor entries = new DictEditor(context, object, dict);
         CommandOutcome outcome = apply(context, entries, command);
+        context.handles().retainResults(outcome);
         entries.releaseReferences();
         return outcome;
     }

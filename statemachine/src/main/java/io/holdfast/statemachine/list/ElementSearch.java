@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.list;
 
 import io.holdfast.protocol.Fingerprints;
+import io.holdfast.protocol.Hints;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.list.ListNodes.Leaf;
@@ -19,9 +20,9 @@ final class ElementSearch {
     private final Value canonical;
     private final int bytes;
 
-    ElementSearch(ApplyContext context, Value target) {
+    ElementSearch(ApplyContext context, Value wanted) {
         this.context = context;
-        this.target = target;
+        this.target = Hints.without(wanted);
         this.canonical = ValueRules.canonical(target);
         this.bytes = Fingerprints.sizeWithout(target);
     }
@@ -32,7 +33,7 @@ final class ElementSearch {
     long find(Leaf leaf, long from) {
         context.rows().spend(1 + (leaf.end() - from) / ELEMENTS_PER_UNIT);
         long at = from;
-        while (at < leaf.end() && !isEqual(leaf.get(at))) {
+        while (at < leaf.end() && !isEqual(Hints.without(leaf.get(at)))) {
             at++;
         }
         return at;

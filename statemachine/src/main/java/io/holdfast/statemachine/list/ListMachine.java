@@ -53,6 +53,7 @@ public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
         if (outcome instanceof CommandOutcome.Parked) {
             return waits.park(list, command);
         }
+        context.handles().retainResults(outcome);
         elements.settle();
         return outcome;
     }

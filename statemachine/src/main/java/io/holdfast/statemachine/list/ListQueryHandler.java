@@ -24,6 +24,7 @@ import io.holdfast.statemachine.values.Selection;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Answers queries for lists. An answer reads at most one page of elements, and the rest of the last leaf. */
@@ -98,10 +99,11 @@ public final class ListQueryHandler {
             range.setStop(find.getStop());
         }
         Selection slice = Selection.of(range.build(), list.getSize());
-        return find.getBackwards() ? findLast(nodes, slice, find.getValue()) : findFirst(nodes, slice, find.getValue());
+        Predicate<Value> wanted = ValueRules.equalTo(find.getValue());
+        return find.getBackwards() ? findLast(nodes, slice, wanted) : findFirst(nodes, slice, wanted);
     }
 
-    private static Answer.Builder findFirst(ListNodes nodes, Selection slice, Value value) {
+    private static Answer.Builder findFirst(ListNodes nodes, Selection slice, Predicate<Value> wanted) {
         PageBudget budget = new PageBudget();
         for (long at = slice.first(); at < slice.end(); ) {
             if (budget.isSpent()) {
@@ -109,7 +111,7 @@ public final class ListQueryHandler {
             }
             Leaf leaf = budget.spend(nodes.nextLeafAt(at));
             for (; at < Math.min(leaf.end(), slice.end()); at++) {
-                if (ValueRules.equal(leaf.get(at), value)) {
+                if (wanted.test(leaf.get(at))) {
                     return found(ListFound.newBuilder().setIndex(at));
                 }
             }
@@ -117,7 +119,7 @@ public final class ListQueryHandler {
         return found(ListFound.newBuilder());
     }
 
-    private static Answer.Builder findLast(ListNodes nodes, Selection slice, Value value) {
+    private static Answer.Builder findLast(ListNodes nodes, Selection slice, Predicate<Value> wanted) {
         PageBudget budget = new PageBudget();
         for (long behind = slice.end(); behind > slice.first(); ) {
             if (budget.isSpent()) {
@@ -125,7 +127,7 @@ public final class ListQueryHandler {
             }
             Leaf leaf = budget.spend(nodes.nextLeafAt(behind - 1));
             for (; behind > Math.max(leaf.start(), slice.first()); behind--) {
-                if (ValueRules.equal(leaf.get(behind - 1), value)) {
+                if (wanted.test(leaf.get(behind - 1))) {
                     return found(ListFound.newBuilder().setIndex(behind - 1));
                 }
             }
@@ -140,6 +142,7 @@ public final class ListQueryHandler {
         }
         ListCounted.Builder counted = ListCounted.newBuilder();
         PageBudget budget = new PageBudget();
+        Predicate<Value> wanted = ValueRules.equalTo(count.getValue());
         long many = 0;
         for (long at = count.getStart(); at >= 0 && at < list.getSize(); ) {
             if (budget.isSpent()) {
@@ -148,7 +151,7 @@ public final class ListQueryHandler {
             }
             Leaf leaf = budget.spend(nodes.nextLeafAt(at));
             for (; at < leaf.end(); at++) {
-                many += ValueRules.equal(leaf.get(at), count.getValue()) ? 1 : 0;
+                many += wanted.test(leaf.get(at)) ? 1 : 0;
             }
         }
         return answer(ListAnswer.newBuilder().setCounted(counted.setCount(many)));

@@ -48,6 +48,7 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
         QueueEditor queue = new QueueEditor(context, object, row);
         CommandOutcome outcome = QueueCommands.apply(queue, command);
         if (!(outcome instanceof CommandOutcome.Refused)) {
+            context.handles().retainResults(outcome);
             queue.settle();
         }
         return outcome;

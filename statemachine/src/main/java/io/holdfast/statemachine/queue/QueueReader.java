@@ -15,6 +15,7 @@ import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Reads the items of a queue in pages. */
 final class QueueReader {
@@ -78,8 +79,9 @@ final class QueueReader {
     /** Searches at most {@code limit} items behind that order for the first item that is equal to the value. */
     static QueueFound find(View view, QueueRow queue, Value value, long after, int limit) {
         QueueFound.Builder found = QueueFound.newBuilder();
+        Predicate<Value> wanted = ValueRules.equalTo(value);
         long next = read(view, queue, after, limit, (order, row) -> {
-            if (ValueRules.equal(row.getValue(), value)) {
+            if (wanted.test(row.getValue())) {
                 found.setId(order);
             }
             return found.getId() == 0;

@@ -81,7 +81,8 @@ final class RowWeight {
                 }
                 yield count;
             }
-            case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, REFERENCE, OPAQUE, KIND_NOT_SET -> 1;
+            case OPAQUE -> 1L + value.getOpaque().getReferencesCount();
+            case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, REFERENCE, KIND_NOT_SET -> 1;
         };
     }
 }

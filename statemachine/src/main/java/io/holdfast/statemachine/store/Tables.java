@@ -202,6 +202,10 @@ public final class Tables {
     public static final Table<ReadTokenRow> READ_TOKENS =
             table(87, "READ_TOKENS", ReadTokenRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
 
+    /** Attachments, and contents of Values that store any value: {@code object | slot -> ValueRow}. */
+    public static final Table<ValueRow> SINGLE_VALUES =
+            table(90, "SINGLE_VALUES", ValueRow.parser(), ClusterVersions.ANY_VALUES);
+
     /** Buckets of rate limiters that are not full: {@code object | key -> BucketRow}. */
     public static final Table<BucketRow> BUCKETS =
             table(96, "BUCKETS", BucketRow.parser(), ClusterVersions.RATE_LIMITERS);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.value;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Inspection;
@@ -19,12 +20,17 @@ import io.holdfast.statemachine.cells.TypedCell;
 import io.holdfast.statemachine.cells.TypedCell.Change;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.Contents;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.core.SingleValue;
+import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.ValueRow;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.View;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of Value: one cell, whose value always fits its typecode. */
@@ -35,6 +41,9 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
 
     @Override
     protected CommandOutcome apply(ApplyContext context, ObjectId object, ValueRow cell, ValueCommand command) {
+        if (isAny(cell)) {
+            return new AnyValue(context, object).apply(command);
+        }
         Change change = change(cell, command);
         Value update = change.update();
         if (update != null) {
@@ -59,15 +68,25 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
         };
     }
 
-    private static CommandOutcome reply(Value value) {
+    private static boolean isAny(ValueRow cell) {
+        return cell.getTypecode().equals(SingleValue.ANY);
+    }
+
+    private static Value held(View view, ObjectId object, ValueRow cell) {
+        return isAny(cell) ? SingleValue.CONTENT.of(view, object) : cell.getValue();
+    }
+
+    static CommandOutcome reply(Value value) {
         return new CommandOutcome.Done(
                 Reply.newBuilder().setValue(ValueReply.newBuilder().setValue(value)));
     }
 
     /** Answers a query for a value. */
     public Answer.Builder answer(ReadContext context, ValueQuery query) {
+        ObjectId object = new ObjectId(query.getObject());
         return answer(context, query.getObject(), cell -> switch (query.getQuestionCase()) {
-            case GET -> Answer.newBuilder().setValue(ValueAnswer.newBuilder().setValue(cell.getValue()));
+            case GET ->
+                Answer.newBuilder().setValue(ValueAnswer.newBuilder().setValue(held(context.view(), object, cell)));
             case QUESTION_NOT_SET -> QueryRefusals.unsupported();
         });
     }
@@ -83,6 +102,9 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
     @Override
     public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
         String name = parameters.getValue().getTypecode();
+        if (name.equals(SingleValue.ANY) && context.version() >= ClusterVersions.ANY_VALUES) {
+            return createAny(context, object, parameters.getValue().getInitial());
+        }
         CellType typecode = CellType.of(name);
         if (typecode == null) {
             return new CommandOutcome.Refused(CellType.unknown(name));
@@ -96,9 +118,21 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
         return null;
     }
 
+    private @Nullable CommandOutcome createAny(ApplyContext context, ObjectId object, Value initial) {
+        CommandOutcome refusal = SingleValue.CONTENT.refusal(context, initial);
+        if (refusal == null) {
+            insert(
+                    context,
+                    object,
+                    ValueRow.newBuilder().setTypecode(SingleValue.ANY).build());
+            SingleValue.CONTENT.store(context, object, initial);
+        }
+        return refusal;
+    }
+
     @Override
     public void recordInitialState(ApplyContext context, ObjectId object) {
-        Value initial = require(context.rows(), object).getValue();
+        Value initial = held(context.rows(), object, require(context.rows(), object));
         context.events().record(object, event -> event.setValue(initial));
     }
 
@@ -106,6 +140,24 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
     public boolean destroy(ApplyContext context, ObjectId object) {
         delete(context, object);
         return false;
+    }
+
+    @Override
+    public void releaseContents(ApplyContext context, ObjectId object) {
+        if (context.version() >= ClusterVersions.ANY_VALUES && isAny(require(context.rows(), object))) {
+            SingleValue.CONTENT.clear(context, object);
+        }
+    }
+
+    @Override
+    public SweepProgress sweep(ApplyContext context, Contents contents, long number, @Nullable Key from, int limit) {
+        return context.sweeps()
+                .remove(
+                        Tables.SINGLE_VALUES,
+                        number,
+                        from,
+                        limit,
+                        row -> context.references().releaseAll(row.getValue()));
     }
 
     @Override
@@ -120,7 +172,7 @@ public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
 
     @Override
     protected void inspect(ReadContext context, ObjectId object, ValueRow cell, Inspection.Builder inspection) {
-        inspection.setValue(ValueInspection.newBuilder().setValue(cell.getValue()));
+        inspection.setValue(ValueInspection.newBuilder().setValue(held(context.view(), object, cell)));
     }
 
     @Override

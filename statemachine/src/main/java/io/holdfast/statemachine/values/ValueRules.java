@@ -3,6 +3,7 @@ package io.holdfast.statemachine.values;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Fingerprints;
+import io.holdfast.protocol.Hints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.ListValue;
@@ -18,12 +19,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of the value model, as {@code values.proto} defines them: validity, equality and references of values. */
 public final class ValueRules {
     /** Maximum number of bits, without the sign, of a number that is sent as {@code integer}. */
     private static final int INTEGER_BITS = 63;
+
+    private static final String REFERENCE_IN_KEY = "a key cannot be or contain a reference to an object";
 
     private static final Comparator<SortedEntry> BY_KEY_BYTES =
             Comparator.comparing(SortedEntry::keyBytes, ByteString.unsignedLexicographicalComparator());
@@ -53,6 +57,10 @@ public final class ValueRules {
                         + " bytes, and belong to the outermost list, map or opaque value";
                 return value;
             }
+            if (!value.getOriginal().isEmpty()) {
+                problem = "only a whole key of a dict, or a whole element of a set, can have an original";
+                return value;
+            }
             if (isContainer(value)) {
                 return value.hasList() ? list(value, depthLeft - 1, isInKey) : map(value, depthLeft - 1, isInKey);
             }
@@ -73,7 +81,11 @@ public final class ValueRules {
         }
 
         private Value list(Value list, int depthLeft, boolean isInKey) {
-            ListValue.Builder canonical = ListValue.newBuilder();
+            if (list.getList().getFlavor() == ListValue.Flavor.UNRECOGNIZED) {
+                problem = "a list has a flavor that this version of the server does not know";
+                return list;
+            }
+            ListValue.Builder canonical = ListValue.newBuilder().setFlavor(Hints.flavorInKey(list.getList()));
             for (Value element : list.getList().getElementsList()) {
                 Value checked = value(element, depthLeft, isInKey);
                 if (problem != null) {
@@ -106,6 +118,16 @@ public final class ValueRules {
 
     /** Returns whether both values have the same type and the same content, or the same fingerprint. */
     public static boolean equal(Value a, Value b) {
+        return equalWithoutHints(Hints.without(a), Hints.without(b));
+    }
+
+    /** Returns the test of {@link #equal} for a search. It reads a large target once, and not for each element. */
+    public static Predicate<Value> equalTo(Value target) {
+        Value plain = Hints.without(target);
+        return value -> equalWithoutHints(Hints.without(value), plain);
+    }
+
+    private static boolean equalWithoutHints(Value a, Value b) {
         if (Fingerprints.match(a, b) || a.equals(b)) {
             return true;
         }
@@ -116,13 +138,14 @@ public final class ValueRules {
 
     /**
      * Returns the canonical form of the value, in which the entries of maps are sorted. It has no fingerprint. Values
-     * with equal contents have the same one.
+     * with equal contents and without {@link Hints} have the same one.
      */
     public static Value canonical(Value given) {
         Value value = Fingerprints.without(given);
         return switch (value.getKindCase()) {
             case LIST -> {
-                ListValue.Builder list = ListValue.newBuilder();
+                ListValue.Builder list =
+                        ListValue.newBuilder().setFlavorValue(value.getList().getFlavorValue());
                 value.getList().getElementsList().forEach(element -> list.addElements(canonical(element)));
                 yield value.toBuilder().setList(list).build();
             }
@@ -147,7 +170,7 @@ public final class ValueRules {
 
     /** Returns the bytes of a key. They are equal for keys with equal contents only. */
     public static byte[] keyBytes(Value key) {
-        return canonical(key).toByteArray();
+        return canonical(Hints.withoutInKey(key)).toByteArray();
     }
 
     /** Returns why the value is not valid; null if it is. */
@@ -191,14 +214,22 @@ public final class ValueRules {
 
     /** Returns why the value is not valid as a key; null if it is. */
     public static @Nullable String keyProblem(Value key) {
-        String problem = problem(key);
+        String problem = problem(
+                key.getOriginal().isEmpty()
+                        ? key
+                        : key.toBuilder().clearOriginal().build());
         return problem != null ? problem : unfitForKey(key);
     }
 
     private static @Nullable String unfitForKey(Value key) {
         return switch (key.getKindCase()) {
-            case REFERENCE -> "a key cannot be or contain a reference to an object";
-            case OPAQUE -> "a key cannot be or contain an opaque value";
+            case REFERENCE -> REFERENCE_IN_KEY;
+            case OPAQUE -> {
+                if (key.getOpaque().getReferencesCount() > 0) {
+                    yield REFERENCE_IN_KEY;
+                }
+                yield key.getOpaque().getCanonical() ? null : "a key cannot be or contain an opaque value";
+            }
             case REAL -> Double.isNaN(key.getReal()) ? "a key cannot be or contain NaN" : null;
             case LIST -> first(key.getList().getElementsList());
             case MAP ->
@@ -221,7 +252,7 @@ public final class ValueRules {
 
     /** Returns the references of the value, in order. An object that it refers to twice is in the list twice. */
     public static List<ObjectId> references(Value value) {
-        if (!isContainer(value) && value.getKindCase() != Value.KindCase.REFERENCE) {
+        if (!isContainer(value) && !value.hasReference() && value.getOpaque().getReferencesCount() == 0) {
             return List.of();
         }
         List<ObjectId> references = new ArrayList<>();
@@ -234,7 +265,9 @@ public final class ValueRules {
             case REFERENCE -> references.add(new ObjectId(value.getReference().getObject()));
             case LIST -> value.getList().getElementsList().forEach(element -> collect(element, references));
             case MAP -> value.getMap().getEntriesList().forEach(entry -> collect(entry.getValue(), references));
-            case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, OPAQUE, KIND_NOT_SET -> {}
+            case OPAQUE ->
+                value.getOpaque().getReferencesList().forEach(each -> references.add(new ObjectId(each.getObject())));
+            case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, KIND_NOT_SET -> {}
         }
     }
 

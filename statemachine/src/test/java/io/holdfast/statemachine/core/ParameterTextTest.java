@@ -38,7 +38,8 @@ class ParameterTextTest {
 
     @Test
     void describe_leavesOutNoParameter_ofAnyKind() {
-        for (FieldDescriptor kind : Parameters.getDescriptor().getFields()) {
+        for (FieldDescriptor kind :
+                Parameters.getDescriptor().getOneofs().get(0).getFields()) {
             Message.Builder of = Parameters.newBuilder().newBuilderForField(kind);
             assertThat(describe(
                             Parameters.newBuilder().setField(kind, of.build()).build()))

@@ -261,4 +261,21 @@ class TransactionsTest {
                 .contains(outcome().getRefused().getBound());
         return outcome().getRefused().getBound();
     }
+
+    @Test
+    void stepToAList_isWorthAnotherTry_onlyIfTheListIsBusy() {
+        Script lists = new Script().play("a open L list | a created").play("a list.extend L 1 | a done");
+        lists.answer("a list.repeat L 9000");
+        lists.finish();
+        assertThat(detail(lists.play("a tx then list.reverse L | a WOULD_WAIT@1")))
+                .contains("Send it alone")
+                .doesNotContain("again");
+        lists.work(50);
+        lists.play("a list.reverse L | -");
+        assertThat(detail(lists.play("a tx then list.pop L | a WOULD_WAIT@1"))).contains("Try again later");
+    }
+
+    private static String detail(Script refused) {
+        return refused.applied().completions().get(0).outcome().getRefused().getDetail();
+    }
 }

@@ -14,7 +14,7 @@ final class BugsOfDicts {
                         "a dict distinguishes keys that are maps with different orders",
                         Invariant.SEMANTICS,
                         "values/ValueRules.java",
-                        "return canonical(key).toByteArray();",
+                        "return canonical(Hints.withoutInKey(key)).toByteArray();",
                         "return key.toByteArray();"),
                 SeededBug.of(
                         "a remove from a dict ignores the expected value",

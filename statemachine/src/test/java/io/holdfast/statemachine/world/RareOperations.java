@@ -7,6 +7,7 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
+import java.util.List;
 
 /** The part of a recording with the operations, fields and tables that a {@link World} uses rarely or never. */
 public final class RareOperations {
@@ -22,6 +23,8 @@ public final class RareOperations {
         done("subscribe { feed { name: 'rare/' prefix: true } }"); // the operations below fill the history
         values();
         fingerprints();
+        hints();
+        handles();
         arrays();
         queue();
         KindGenerators.all().forEach(kind -> kind.appendRare(this));
@@ -53,6 +56,31 @@ public final class RareOperations {
         done(dict + " put { " + key.formatted(1) + " value " + value.formatted("ab") + " } }");
         done(dict + " remove { " + key.formatted(2) + " expected " + value.formatted("ba") + " } }");
         done(dict + " put { " + key.formatted(2) + " value " + value.formatted("ba") + " } }");
+    }
+
+    private void hints() {
+        String dict = "dict { object: " + open("rare/hints", "dict {}");
+        for (String flavor : List.of("TUPLE", "LIST", "FROZEN_SET", "SET")) {
+            done(dict + " put { value { integer: 1 } key { original: 'o' list { flavor: " + flavor
+                    + " elements { opaque { codec: 'codec' canonical: true } } } } } }");
+        }
+    }
+
+    /** Passes an object through a value, an attachment and a wait, and collects the cycle that remains. */
+    private void handles() {
+        long any = opened(session, "create { parameters { value { typecode: 'O' initial { integer: 1 } } } }");
+        String holder = "{ opaque { codec: 'codec' references { kind: 3 object: " + any + " } } }";
+        String queue = "queue { object: " + open("rare/attached", "queue {} attachment " + holder);
+        long taker = log.openAcknowledging();
+        log.send(taker, "retain_results: true " + queue + " get { max: 1 } }");
+        done(queue + " put { values " + holder + " } }");
+        done(taker, "acknowledged: 1 retain { object: " + any + " }");
+        done("value { object: " + any + " compare_and_set { expected { integer: 1 } update " + holder + " } }");
+        done("retain_results: true value { object: " + any + " get_and_set { value " + holder + " } }");
+        log.collect();
+        done("delete { name: 'rare/attached' }");
+        List.of(session, session, taker, taker).forEach(by -> done(by, "drop { object: " + any + " }"));
+        log.collect();
     }
 
     private void arrays() {
@@ -140,6 +168,7 @@ public final class RareOperations {
         done(list + " repeat { times: " + Limits.LIST_PIECE / 2 + " } }");
         done(list + " sort { descending: true } }");
         done(list + " reverse {} }");
+        log.send(session, "transaction { then { command { " + list + " reverse {} } } } }");
         done(list + " remove { value { integer: 3 } } }");
         done(list + " delete_slice { slice { step: 9 } } }");
         done(list + " clear {} }");
@@ -192,6 +221,8 @@ public final class RareOperations {
         String queue = "queue { object: " + opened(worker, "open { name: 'rare/shared' " + parameters + " }");
         long shared = opened(worker, "create { parameters { dict {} } }");
         done(worker, queue + " put { values { reference { object: " + shared + " } } } }");
+        done(worker, "drop { object: " + shared + " }");
+        done(worker, "retain { object: " + shared + " }");
         done(worker, "drop { object: " + shared + " }");
         done(
                 worker,

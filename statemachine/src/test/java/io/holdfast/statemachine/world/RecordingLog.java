@@ -101,6 +101,11 @@ final class RecordingLog {
                 .orElse(Outcome.getDefaultInstance());
     }
 
+    /** Runs a garbage collection to its end. */
+    void collect() {
+        apply("collect { rows_an_entry: 100 }");
+    }
+
     /** Applies a request in protobuf's text format, which must succeed. Returns its revision. */
     long request(long user, String request) {
         Outcome outcome = apply("request { id: " + entries.size() + " user: " + user + " " + request + " }").stream()

@@ -138,7 +138,8 @@ public final class UsageRecount {
                             .sum();
         });
         int name = (object.getName() + object.getFormerName()).getBytes(UTF_8).length;
-        return 256L + name + parked + inTransit.getOrDefault(id, 0L) + contents(id, object);
+        long single = sum(Tables.SINGLE_VALUES, id, each -> element(each.row().getValue()));
+        return 256L + name + parked + single + inTransit.getOrDefault(id, 0L) + contents(id, object);
     }
 
     private long contents(long id, ObjectRow object) {
@@ -149,7 +150,7 @@ public final class UsageRecount {
                         head(object.getKind() == Kind.KIND_SET ? Tables.SETS : Tables.DICTS, id)
                                 .getContents(),
                         entry ->
-                                entry.key().lengthAfter(1) + element(entry.row().getValue()));
+                                entry.row().getOriginalBytes() + entry.key().lengthAfter(1) + element(entry.row().getValue()));
             case KIND_NAMESPACE ->
                 sum(
                         Tables.NAMESPACE_ATTRIBUTES,

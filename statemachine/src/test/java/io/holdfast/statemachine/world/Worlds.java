@@ -32,6 +32,11 @@ abstract class Worlds {
         forEachSeed(seed -> new GarbageWorld(seed).run(steps));
     }
 
+    @Test
+    void worldsOfHandles_holdTheInvariants() {
+        forEachSeed(seed -> new HandleWorld(seed).run(steps));
+    }
+
     private void forEachSeed(LongConsumer world) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             try {

@@ -125,7 +125,7 @@ public final class Admission {
      */
     private boolean mayTry(Command command, CommandValues values, LowDisk low) {
         return values.overwrites()
-                && measuresGrowth()
+                && (measuresGrowth() || command.hasValue()) // a Value of those earlier versions cannot grow
                 && !(low.isVeryLow() && command.getSerializedSize() >= SMALL_BYTES);
     }
 

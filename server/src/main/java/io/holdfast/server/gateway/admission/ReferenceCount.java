@@ -30,9 +30,10 @@ final class ReferenceCount {
     private static int count(Value value, int limit) {
         return switch (value.getKindCase()) {
             case REFERENCE -> 1;
+            case OPAQUE -> value.getOpaque().getReferencesCount();
             case LIST -> count(value.getList().getElementsList(), limit);
             case MAP -> count(Lists.transform(value.getMap().getEntriesList(), MapEntry::getValue), limit);
-            case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, OPAQUE, KIND_NOT_SET -> 0;
+            case NULL, BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, KIND_NOT_SET -> 0;
         };
     }
 }
