@@ -193,7 +193,19 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
     }
 
     /**
-     * Drops this client's handle to an object without a name.
+     * Keeps an object without a name until this client drops it, or its session ends. Each call needs
+     * a drop of its own. It blocks, and needs cluster version 8 and the rights to read and write the object.
+     *
+     * @return false if the object has a name; then nothing changes
+     * @throws io.holdfast.client.errors.ObjectDeletedException if the object was deleted
+     * @throws IllegalArgumentException if the object is in another cluster
+     */
+    public boolean retain(SharedObject object) {
+        return ObjectOpener.retain(executor, executor.client().idOf(object));
+    }
+
+    /**
+     * Drops this client's handle to an object without a name, or undoes one {@link #retain}.
      *
      * <p>The cluster deletes such an object when there is neither a handle nor a reference to it. The client that has
      * created the object has a handle until it drops it or its session ends. So does a client that has taken the last

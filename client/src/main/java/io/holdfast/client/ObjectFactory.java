@@ -292,7 +292,7 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
      * @throws ArithmeticException if the initial value does not fit the type code
      */
     public <T> SharedValue<T> value(String name, Typecode<T> typecode, T initial) {
-        return RemoteValue.open(named(name), typecode, initial);
+        return RemoteValue.open(named(name), typecode, dynamicCodec(), initial);
     }
 
     /**
@@ -511,7 +511,7 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
 
     /** Creates a value. */
     public <T> SharedValue<T> newValue(Typecode<T> typecode, T initial) {
-        return RemoteValue.open(anonymous(), typecode, initial);
+        return RemoteValue.open(anonymous(), typecode, dynamicCodec(), initial);
     }
 
     /** Creates an array of zeros. */

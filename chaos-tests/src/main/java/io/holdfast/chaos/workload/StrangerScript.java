@@ -60,6 +60,7 @@ final class StrangerScript implements Script {
                 "expire { name: '" + trial.newName() + "' }",
                 to("election", lock, "resign {}"),
                 to("drop", lock, ""),
+                to("retain", lock, ""),
                 "cancel { sequence: 1 }")) {
             trial.expect(
                     command.substring(0, command.indexOf(' ')) + " with a stale guard",

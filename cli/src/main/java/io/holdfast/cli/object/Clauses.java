@@ -66,7 +66,7 @@ final class Clauses {
     }
 
     private <T> Precondition valueCondition(String name, Typecode<T> typecode) {
-        return compare(value(name, typecode).get(), word -> ValueOption.cell(typecode, word));
+        return compare(value(name, typecode).get(), word -> values.content(typecode, word));
     }
 
     private <T extends @Nullable Object> Precondition compare(Read<T> read, Function<String, T> parser) {
@@ -111,7 +111,7 @@ final class Clauses {
         if (verb.equals("get")) {
             return value.get();
         }
-        T operand = ValueOption.cell(typecode, next("a VALUE"));
+        T operand = values.content(typecode, next("a VALUE"));
         return verb.equals("set") ? value.set(operand) : value.addAndGet(operand);
     }
 

@@ -4,6 +4,7 @@ package io.holdfast.cli.object;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
+import io.holdfast.client.codec.EncodedValue;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.WaiterList;
@@ -52,9 +53,12 @@ public final class GetCommand extends ObjectSubcommand {
         return printValue(key == null ? whole(client, found) : element(client, found, key));
     }
 
-    private Object whole(HoldfastClient client, ObjectInfo found) {
+    private @Nullable Object whole(HoldfastClient client, ObjectInfo found) {
         return switch (found.object().kind()) {
-            case VALUE -> ((ValueInfo) found).value();
+            case VALUE -> {
+                Object value = ((ValueInfo) found).value();
+                yield value instanceof EncodedValue encoded ? client.codec().decode(encoded) : value;
+            }
             case LATCH -> ((LatchInfo) found).count();
             case ELECTION ->
                 Optional.ofNullable(election(client, found).leader())

@@ -31,6 +31,9 @@ final class InspectionText {
         Map<String, String> lines = new LinkedHashMap<>(); // a kind may have a parameter and a state of the same name
         addContent(lines, inspection.getParameters());
         addContent(lines, inspection);
+        if (inspection.getParameters().hasAttachment()) {
+            lines.put("attachment", ValueText.of(inspection.getParameters().getAttachment()));
+        }
         if (inspection.getFeedsCount() > 0) {
             lines.put("feeds", list(inspection.getFeedsCount(), inspection.getFeedsList()));
         }

@@ -70,7 +70,7 @@ public final class SetCommand extends ObjectSubcommand {
     }
 
     private <T> void setValue(HoldfastClient client, Typecode<T> typecode, String argument) {
-        T value = ValueOption.cell(typecode, argument);
+        T value = values.content(typecode, argument);
         client.value(name, typecode, value).set(value);
     }
 

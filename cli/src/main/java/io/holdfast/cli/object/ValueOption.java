@@ -21,11 +21,16 @@ final class ValueOption {
         return value;
     }
 
+    /** Returns the argument as the content of a Value, which may be one that stores any value. */
+    <T> T content(Typecode<T> typecode, String argument) {
+        return typecode.equals(Typecode.ANY) ? typecode.javaType().cast(value(argument)) : cell(typecode, argument);
+    }
+
     static int index(String argument) {
         return Math.toIntExact(cell(Typecode.INT64, argument));
     }
 
-    /** Returns the argument as the content of a Value or of a cell of an Array. */
+    /** Returns the argument as the content of a typed cell. */
     static <T> T cell(Typecode<T> typecode, String argument) {
         Class<T> type = typecode.javaType();
         try {

@@ -2,9 +2,11 @@
 package io.holdfast.cli.object;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import java.math.BigInteger;
+import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 /** Formats values of shared objects in one line. */
@@ -21,17 +23,26 @@ final class ValueText {
             case TEXT -> "'" + value.getText() + "'";
             case BINARY -> bytes(value.getBinary());
             case LIST ->
-                value.getList().getElementsList().stream()
-                        .map(ValueText::of)
-                        .collect(Collectors.joining(", ", "[", "]"));
+                value.getList().getElementsList().stream().map(ValueText::of).collect(brackets(value.getList()));
             case MAP ->
                 value.getMap().getEntriesList().stream()
                         .map(ValueText::entry)
                         .collect(Collectors.joining(", ", "{", "}"));
             case REFERENCE -> "object " + value.getReference().getObject();
             case OPAQUE ->
-                value.getOpaque().getCodec() + ":" + bytes(value.getOpaque().getPayload());
+                value.getOpaque().getCodec() + ":" + bytes(value.getOpaque().getPayload())
+                        + value.getOpaque().getReferencesList().stream()
+                                .map(each -> " + object " + each.getObject())
+                                .collect(Collectors.joining());
             case KIND_NOT_SET -> "(a value that this version does not support)";
+        };
+    }
+
+    private static Collector<CharSequence, ?, String> brackets(ListValue list) {
+        return switch (list.getFlavor()) {
+            case TUPLE -> Collectors.joining(", ", "(", ")");
+            case SET, FROZEN_SET -> Collectors.joining(", ", "set(", ")");
+            case LIST, UNRECOGNIZED -> Collectors.joining(", ", "[", "]");
         };
     }
 

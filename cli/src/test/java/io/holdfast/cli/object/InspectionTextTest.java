@@ -4,6 +4,7 @@ package io.holdfast.cli.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import io.holdfast.protocol.v1.ArrayInspection;
 import io.holdfast.protocol.v1.ArrayParameters;
 import io.holdfast.protocol.v1.Cells;
@@ -173,5 +174,15 @@ class InspectionTextTest {
                 .setClientName(name)
                 .setHost("box")
                 .build();
+    }
+
+    @Test
+    void attachment_showsFlavorsAndHiddenReferences() throws TextFormat.ParseException {
+        Inspection.Builder event = object(Kind.KIND_EVENT);
+        TextFormat.merge(
+                "parameters { attachment { list { flavor: TUPLE elements { list { flavor: SET } }"
+                        + " elements { opaque { codec: 'pickle' references { object: 7 } } } } } }",
+                event);
+        assertThat(InspectionText.of(event.build())).endsWith("attachment: (set(), pickle:0 bytes + object 7)");
     }
 }

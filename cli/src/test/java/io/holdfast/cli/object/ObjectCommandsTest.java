@@ -361,4 +361,16 @@ class ObjectCommandsTest {
         assertThat(result).startsWith("0 ");
         assertThat(Json.read(result.substring(2))).isInstanceOfAny(Map.class, List.class);
     }
+
+    @Test
+    void valueOfAnyType_isReadAndWritten() {
+        client.value("any", Typecode.ANY, null);
+        play("""
+                get any                 | 0 null
+                set any [1,true] --json | 0
+                get any                 | 0 [1,true]
+                set any text            | 0
+                get any                 | 0 text
+                """);
+    }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The {@link Typecode} determines which values are allowed. These errors change nothing: {@link
  * NullPointerException} for null; {@link ArithmeticException} for a number that does not fit the type code, including
  * the result of an addition; {@link ClassCastException} for a value of another type, and for an addition to a
- * character.
+ * character. {@link Typecode#ANY} allows null, and no addition.
  *
  * <p>Memory consistency effects: as {@link java.util.concurrent.atomic.AtomicLong}, also between clients.
  *

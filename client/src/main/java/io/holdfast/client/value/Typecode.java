@@ -59,6 +59,12 @@ public final class Typecode<T> {
     /** One Unicode code point, {@code w}. The cluster distinguishes it from {@link #UNICODE}. */
     public static final Typecode<String> CODE_POINT = new Typecode<>('w', String.class);
 
+    /**
+     * Any value that the codec of the client supports, {@code O}. It may be null, and cannot be added to. An array
+     * cannot have this type code. It needs cluster version 8.
+     */
+    public static final Typecode<Object> ANY = new Typecode<>('O', Object.class);
+
     private final char letter;
     private final Class<T> javaType;
 

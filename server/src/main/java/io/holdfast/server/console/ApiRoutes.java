@@ -38,6 +38,9 @@ final class ApiRoutes {
     /** Objects of a page. Each inspection may list hundreds of waiters. */
     private static final int PAGE = 50;
 
+    /** Size above which a page omits the content of a Value, in bytes. */
+    private static final int LISTED_BYTES = 1 << 10;
+
     private final NodeConfig config;
     private final NodeOperations operations;
     private final PeerDiscovery peers;
@@ -131,7 +134,7 @@ final class ApiRoutes {
                 Answer answer = inspect(state, call, object.getObject());
                 page.addObjects(
                         answer.hasInspection()
-                                ? answer.getInspection()
+                                ? brief(answer.getInspection())
                                 : Inspection.newBuilder()
                                         .setObject(object.getObject())
                                         .setName(object.getName())
@@ -140,6 +143,16 @@ final class ApiRoutes {
             }
             return page.build();
         });
+    }
+
+    /** Returns the inspection without the values that could make a page many megabytes long. */
+    private static Inspection brief(Inspection whole) {
+        Inspection.Builder brief = whole.toBuilder();
+        brief.getParametersBuilder().clearAttachment();
+        if (whole.getValue().getSerializedSize() > LISTED_BYTES) {
+            brief.getValueBuilder().clearValue();
+        }
+        return brief.build();
     }
 
     private static Answer inspect(StateCursor state, ApiCall call, long object) {

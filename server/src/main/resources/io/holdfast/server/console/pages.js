@@ -79,9 +79,22 @@ const SUMMARIES = {
   barrier: state => state.broken ? 'broken' : `round ${state.round}`,
   event: state => state.set ? 'set' : 'not set',
   array: state => `${count(state.length)} cells`,
-  value: state => String(Object.values(state.value)[0]),
+  value: state => state.value ? textOf(state.value) : 'a large value',
   condition: state => `of the lock ${state.lock}`,
 };
+
+/** Summarizes a stored value. */
+function textOf(value) {
+  const [type, held] = Object.entries(value).find(([field]) => field !== 'fingerprint' && field !== 'original');
+  switch (type) {
+    case 'null': return 'null';
+    case 'list': return `${(held.flavor ?? 'list').toLowerCase().replace('_', ' ')} of ${count(held.elements?.length ?? 0)} elements`;
+    case 'map': return `map of ${count(held.entries?.length ?? 0)} entries`;
+    case 'reference': return `object ${held.object}`;
+    case 'opaque': return `value of the codec ${held.codec}`;
+    default: return String(held).length > 200 ? `${held.slice(0, 200)}…` : String(held);
+  }
+}
 
 /** Summarizes a kind that is not in SUMMARIES: by its size if it has one, otherwise by its plain fields. */
 const fieldsOf = state => Object.entries('size' in state ? {size: state.size} : state)

@@ -124,6 +124,7 @@ class ConsoleIT {
         browser.awaitText("Longest wait jobs/.*jobs/left latch count 12 .*jobs/mail queue 3 items"
                 + ".*jobs/report lock held billing \\(\\d+\\) [\\d.]+ s 1 ");
         assertThat(browser.text()).doesNotContain("undefined", "NaN");
+        browser.awaitText("jobs/x value list of 2 elements.*jobs/y value a large value");
         browser.screenshot("objects");
         browser.choose("jobs/report");
         browser.awaitText("Holders.*billing.*app-1.*Waiters.*reports.*app-2");
@@ -154,6 +155,8 @@ class ConsoleIT {
         billing.value("jobs/done", Typecode.INT64, 1_204L);
         billing.array("jobs/totals", Typecode.INT64, 24);
         billing.list("jobs/history");
+        billing.value("jobs/x", Typecode.ANY, List.of(1, 2));
+        billing.value("jobs/y", Typecode.ANY, "y".repeat(2_000));
         billing.namespace("jobs/settings");
     }
 

@@ -47,6 +47,7 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
 
     /** Opens or creates an array whose cells are initially zero. */
     public static <T> SharedArray<T> open(ObjectOpener opener, Typecode<T> typecode, int length) {
+        requireFixedSize(typecode);
         if (length < 0) {
             throw new IllegalArgumentException("length is negative: " + length);
         }
@@ -55,10 +56,17 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
 
     /** Opens or creates an array with initial values. */
     public static <T> SharedArray<T> open(ObjectOpener opener, Typecode<T> typecode, List<T> values) {
+        requireFixedSize(typecode);
         Cells cells = CellFormat.list(typecode).encoder().apply(values);
         ArrayParameters.Builder array = ArrayParameters.newBuilder()
                 .setInitial(opener.executor().limits().checkedCells(cells));
         return open(opener, typecode, values.size(), array);
+    }
+
+    private static void requireFixedSize(Typecode<?> typecode) {
+        if (typecode.equals(Typecode.ANY)) {
+            throw new IllegalArgumentException("An array cannot have the type code O. Use a list.");
+        }
     }
 
     private static <T> SharedArray<T> open(

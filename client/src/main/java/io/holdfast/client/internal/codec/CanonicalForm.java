@@ -43,7 +43,7 @@ record CanonicalForm(Map<Value, Value> known) {
 
     /** Returns the form of a list that stands for a set. */
     Value ofSet(Value set) {
-        return list(sorted(elements(set, 1), element -> element));
+        return list(set, sorted(elements(set, 1), element -> element));
     }
 
     private Value of(Value value, int depth) {
@@ -52,7 +52,7 @@ record CanonicalForm(Map<Value, Value> known) {
             return form;
         }
         return switch (value.getKindCase()) {
-            case LIST -> list(elements(value, depth));
+            case LIST -> list(value, elements(value, depth));
             case MAP -> map(value, depth);
             case REAL -> Double.isNaN(value.getReal()) ? NAN : value;
             case OPAQUE -> opaque(value, depth);
@@ -66,9 +66,11 @@ record CanonicalForm(Map<Value, Value> known) {
                 .toList();
     }
 
-    private static Value list(List<Value> elements) {
+    private static Value list(Value like, List<Value> elements) {
         return Value.newBuilder()
-                .setList(ListValue.newBuilder().addAllElements(elements))
+                .setList(ListValue.newBuilder()
+                        .setFlavorValue(like.getList().getFlavorValue())
+                        .addAllElements(elements))
                 .build();
     }
 

@@ -8,6 +8,7 @@ import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.lock.SharedKeyLock;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.protocol.Hints;
 import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Value;
 import java.lang.reflect.Type;
@@ -268,7 +269,10 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
             case BIG_INTEGER -> new BigInteger(value.getBigInteger().toByteArray());
             case TEXT -> value.getText();
             case BINARY -> value.getBinary().toByteArray();
-            case LIST -> new CollectionCodecs.OfList<@Nullable Object>(this).decode(value, depth);
+            case LIST ->
+                Hints.isSet(value.getList())
+                        ? new CollectionCodecs.OfSet<@Nullable Object>(this).decode(value, depth)
+                        : new CollectionCodecs.OfList<@Nullable Object>(this).decode(value, depth);
             case MAP -> new CollectionCodecs.OfMap<@Nullable Object, @Nullable Object>(this, this).decode(value, depth);
             case REFERENCE -> resolveOrNull(value);
             case OPAQUE -> decode(value.getOpaque(), DeclaredType.UNKNOWN, depth);

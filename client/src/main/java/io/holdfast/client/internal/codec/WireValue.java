@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.holdfast.client.codec.EncodedValue;
 import io.holdfast.protocol.Fingerprints;
+import io.holdfast.protocol.Hints;
 import io.holdfast.protocol.v1.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,9 @@ public record WireValue(Value value) implements EncodedValue {
     }
 
     private ByteString fingerprint() {
-        return Fingerprints.isIn(value) ? value.getFingerprint() : CanonicalForm.OF_BYTES.fingerprint(value);
+        return Fingerprints.isIn(value)
+                ? value.getFingerprint()
+                : CanonicalForm.OF_BYTES.fingerprint(Hints.without(value));
     }
 
     @Override

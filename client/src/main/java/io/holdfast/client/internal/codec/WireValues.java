@@ -3,6 +3,7 @@ package io.holdfast.client.internal.codec;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Fingerprints;
+import io.holdfast.protocol.Hints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.NullValue;
@@ -71,7 +72,9 @@ public final class WireValues {
     }
 
     /** Returns whether the values have the same content, apart from the order of maps, or the same fingerprint. */
-    public static boolean equal(Value a, Value b) {
+    public static boolean equal(Value one, Value other) {
+        Value a = Hints.without(one);
+        Value b = Hints.without(other);
         return Fingerprints.match(a, b)
                 || (Fingerprints.sizeWithout(a) == Fingerprints.sizeWithout(b)
                         && CanonicalForm.OF_BYTES
@@ -82,7 +85,7 @@ public final class WireValues {
     /** Returns a text that is the same for keys with the same content, and differs for all others. */
     public static String identity(Value key) {
         return CanonicalForm.OF_BYTES
-                .of(Fingerprints.without(key))
+                .of(Hints.withoutInKey(Fingerprints.without(key)))
                 .toByteString()
                 .toString(StandardCharsets.ISO_8859_1);
     }
@@ -116,6 +119,7 @@ public final class WireValues {
     static boolean hasReference(Value value) {
         return switch (value.getKindCase()) {
             case REFERENCE -> true;
+            case OPAQUE -> value.getOpaque().getReferencesCount() > 0;
             case LIST -> value.getList().getElementsList().stream().anyMatch(WireValues::hasReference);
             case MAP ->
                 value.getMap().getEntriesList().stream()
@@ -124,10 +128,11 @@ public final class WireValues {
         };
     }
 
-    /** Returns whether the value can be a key of a dict. A key contains no references, NaNs or opaque values. */
+    /** Returns whether the value can be a key: it has no references or NaNs, and only canonical opaque values. */
     public static boolean isKey(Value value) {
         return switch (value.getKindCase()) {
-            case REFERENCE, OPAQUE, KIND_NOT_SET -> false;
+            case REFERENCE, KIND_NOT_SET -> false;
+            case OPAQUE -> value.getOpaque().getCanonical() && !hasReference(value);
             case REAL -> !Double.isNaN(value.getReal());
             case LIST -> value.getList().getElementsList().stream().allMatch(WireValues::isKey);
             case MAP -> value.getMap().getEntriesList().stream().allMatch(WireValues::isKeyEntry);

@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.DropHandle;
 import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.RetainHandle;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,13 @@ public record ObjectOpener(
     private long id(Supplier<Command.Builder> command) {
         return executor.executeInAnySession(() ->
                 new TypedCommand<>(command.get(), reply -> reply.getOpened().getObject()));
+    }
+
+    /** Gives the session a handle to an object. Returns false if the object has a name. */
+    public static boolean retain(CommandExecutor executor, long object) {
+        RetainHandle.Builder retain = RetainHandle.newBuilder().setObject(object);
+        return executor.execute(
+                new TypedCommand<>(Command.newBuilder().setRetain(retain), reply -> reply.getDecided()));
     }
 
     /** Drops the session's handle to an object without a name. Returns false if there was none. */

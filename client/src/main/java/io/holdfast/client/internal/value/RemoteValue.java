@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.value;
 
 import io.holdfast.client.internal.codec.ContentCodec;
+import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.ScalarCodecs;
 import io.holdfast.client.internal.codec.ValueCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
@@ -39,22 +40,32 @@ import org.jspecify.annotations.Nullable;
 /** A typed value of the cluster. */
 public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements SharedValue<T> {
     private final Typecode<T> typecode;
-    private final ValueCodec<T> codec;
+    private final DynamicCodec standard;
+    private final ContentCodec<T> codec;
 
-    RemoteValue(ObjectRef object, Typecode<T> typecode, CommandExecutor executor) {
+    RemoteValue(ObjectRef object, Typecode<T> typecode, DynamicCodec standard, CommandExecutor executor) {
         super(object, executor, ValueKind.KIND);
         this.typecode = typecode;
-        this.codec = ScalarCodecs.require(typecode.javaType());
+        this.standard = standard;
+        this.codec = codec(typecode, standard);
+    }
+
+    @SuppressWarnings("unchecked") // T is Object for that type code
+    private static <T> ContentCodec<T> codec(Typecode<T> typecode, DynamicCodec standard) {
+        return ContentCodec.exactly(
+                typecode.equals(Typecode.ANY)
+                        ? (ValueCodec<T>) standard.objects()
+                        : ScalarCodecs.require(typecode.javaType()));
     }
 
     /** Opens or creates a value. */
-    public static <T> SharedValue<T> open(ObjectOpener opener, Typecode<T> typecode, T initial) {
-        Value encoded = ScalarCodecs.require(typecode.javaType()).encode(initial, 1);
+    public static <T> SharedValue<T> open(ObjectOpener opener, Typecode<T> typecode, DynamicCodec standard, T initial) {
+        Value encoded = codec(typecode, standard).encode(initial);
         ValueParameters.Builder value = ValueParameters.newBuilder()
                 .setTypecode(String.valueOf(typecode.letter()))
                 .setInitial(opener.executor().limits().checkedValue(encoded));
         ObjectRef object = opener.open(Parameters.newBuilder().setValue(value));
-        return new RemoteValue<>(object, typecode, opener.executor());
+        return new RemoteValue<>(object, typecode, standard, opener.executor());
     }
 
     @Override
@@ -81,7 +92,7 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
 
     @Override
     public RemoteChanges<Void, T> changes() {
-        return RemoteChanges.of(executor, object, ContentCodec.none(), ContentCodec.exactly(codec));
+        return RemoteChanges.of(executor, object, ContentCodec.none(), codec);
     }
 
     @Override
@@ -164,21 +175,21 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
 
     @Override
     public SharedValue<T> guardedBy(LockHandle held) {
-        return new RemoteValue<>(object, typecode, executor.guardedBy(held));
+        return new RemoteValue<>(object, typecode, standard, executor.guardedBy(held));
     }
 
     @Override
     public SharedValue<T> guardedBy(Guard guard) {
-        return new RemoteValue<>(object, typecode, executor.guarded(guard));
+        return new RemoteValue<>(object, typecode, standard, executor.guarded(guard));
     }
 
     /** Checks the size here, because a value that is much too large would not fit into a frame. */
     Value encode(T value) {
-        return executor.limits().checkedValue(codec.encode(value, 1));
+        return executor.limits().checkedValue(codec.encode(value));
     }
 
     T decode(Value value) {
-        return codec.decode(value, 1);
+        return codec.decode(value);
     }
 
     TypedQuery<Value> getQuery() {

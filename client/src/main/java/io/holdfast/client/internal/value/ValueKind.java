@@ -3,6 +3,7 @@ package io.holdfast.client.internal.value;
 
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.internal.codec.DynamicCodec;
+import io.holdfast.client.internal.codec.WireValue;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.object.KindDescriptor;
@@ -10,6 +11,7 @@ import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
 import io.holdfast.protocol.v1.Inspection;
+import io.holdfast.protocol.v1.Value;
 import java.util.Objects;
 
 /** Describes shared values. */
@@ -20,15 +22,19 @@ public final class ValueKind implements KindDescriptor<ValueInfo> {
 
     @Override
     public ValueInfo info(ObjectIdentity object, Inspection inspection) {
+        char typecode = inspection.getParameters().getValue().getTypecode().charAt(0);
+        Value held = inspection.getValue().getValue();
+        // To decode any value needs the codecs of the client, and an inspection of each object that it refers to.
         return new ValueInfo(
                 object,
-                inspection.getParameters().getValue().getTypecode().charAt(0),
-                Objects.requireNonNull(
-                        DynamicCodec.plain().decode(inspection.getValue().getValue(), 1)));
+                typecode,
+                typecode == Typecode.ANY.letter()
+                        ? new WireValue(held)
+                        : Objects.requireNonNull(DynamicCodec.plain().decode(held, 1)));
     }
 
     @Override
     public SharedValue<?> open(ObjectRef object, ValueInfo info, CommandExecutor executor, DynamicCodec codec) {
-        return new RemoteValue<>(object, Typecode.of(info.typecode()), executor);
+        return new RemoteValue<>(object, Typecode.of(info.typecode()), codec, executor);
     }
 }

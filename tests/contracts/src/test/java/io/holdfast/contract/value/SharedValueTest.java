@@ -4,6 +4,8 @@ package io.holdfast.contract.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.codec.EncodedValue;
+import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
@@ -214,5 +216,27 @@ class SharedValueTest {
             thread.result();
         }
         assertThat(shared.client().value(name, Typecode.INT64, 0L).get()).isEqualTo(3L * rounds);
+    }
+
+    @Test
+    void any_storesNullCollectionsAndObjects() {
+        String name = shared.name();
+        SharedValue<Object> mine = shared.client().value(name, Typecode.ANY, null);
+        SharedValue<Object> theirs = shared.other().value(name, Typecode.ANY, 0);
+        assertThat(theirs.getAndSet(List.of(1, "a"))).isNull();
+        assertThat(shared.client().codec().decode((EncodedValue) mine.inspect().value()))
+                .isEqualTo(List.of(1L, "a"));
+        assertThatThrownBy(() -> mine.addAndGet(1)).isInstanceOf(ClassCastException.class);
+        assertThatThrownBy(() -> shared.client().newArray(Typecode.ANY, 1)).hasMessageContaining("Use a list");
+
+        SharedValue<Object> inner = shared.client().newValue(Typecode.ANY, "inner");
+        assertThat(mine.compareAndSet(List.of(1, "a"), inner)).isTrue();
+        shared.client().drop(inner);
+        SharedValue<?> found = (SharedValue<?>) theirs.get();
+        assertThat(shared.other().retain(found)).isTrue();
+        mine.set(0);
+        assertThat(found.get()).isEqualTo("inner");
+        shared.other().drop(found);
+        assertThatThrownBy(found::get).isInstanceOf(ObjectDeletedException.class);
     }
 }
