@@ -115,6 +115,7 @@ public final class RareOperations {
 
     private void lockAndCondition() {
         open("rare/unowned", "lock { ownership: OWNERSHIP_NONE }");
+        open("rare/unowned-permits", "semaphore { ownership: OWNERSHIP_NONE }");
         long lock = open("rare/rlock", "rlock { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_WAIT }");
         String owner = " owner_tag: 1 token: " + token(done("lock { object: " + lock + " acquire { owner_tag: 1 } }"));
         String condition = "condition { object: " + open("rare/condition", "condition { lock: " + lock + " }");
