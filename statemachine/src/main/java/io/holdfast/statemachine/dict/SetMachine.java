@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
-import io.holdfast.cli.object.SetCommand;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.DictAnswer;
@@ -14,6 +13,7 @@ import io.holdfast.protocol.v1.NullValue;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.SetAnswer;
+import io.holdfast.protocol.v1.SetCommand;
 import io.holdfast.protocol.v1.SetElements;
 import io.holdfast.protocol.v1.SetInspection;
 import io.holdfast.protocol.v1.SetQuery;
@@ -76,7 +76,10 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
         long removed = set.getSize() + added - after.getSize();
         if (added > 0 || removed > 0) {
             reply.setAdded(added).setRemoved(removed).setVersion(context.revision());
-            write(context, object, after.toBuilder().setVersion(context.revision()).build());
+            write(
+                    context,
+                    object,
+                    after.toBuilder().setVersion(context.revision()).build());
         }
         return new CommandOutcome.Done(Reply.newBuilder().setSet(reply.setDone(true)));
     }
@@ -118,7 +121,10 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
 
     @Override
     public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
-        insert(context, object, DictRow.newBuilder().setContents(context.revision()).build());
+        insert(
+                context,
+                object,
+                DictRow.newBuilder().setContents(context.revision()).build());
         return null;
     }
 
@@ -140,7 +146,8 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
             case SIZE -> Answer.newBuilder().setSet(answer.setSize(set.getSize()));
             case CONTAINS ->
                 converted(
-                        DictQueryHandler.containsKey(view, set, query.getContains().getElement()),
+                        DictQueryHandler.containsKey(
+                                view, set, query.getContains().getElement()),
                         dict -> answer.setContains(dict.getContains()));
             case PAGE -> {
                 DictPage page = DictPage.newBuilder()
