@@ -276,7 +276,7 @@ public final class RemoteSet<E extends @Nullable Object> extends AbstractSet<E> 
     }
 
     @Override
-    public @Nullable Object[] toArray() {
+    public Object[] toArray() {
         return copy().toArray();
     }
 
