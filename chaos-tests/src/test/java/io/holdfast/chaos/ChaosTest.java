@@ -10,9 +10,11 @@ import io.holdfast.chaos.workload.Workload;
 import io.holdfast.client.inspect.ObjectKind;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -57,6 +59,17 @@ class ChaosTest {
         RunOptions options = (RunOptions) command.getMixins().get("options");
         assertThat(options.plan(1).rounds()).isEqualTo(rounds);
         assertThat(errors.toString().contains("no effect")).isEqualTo(isReported);
+    }
+
+    @Test
+    void missingInterpreter_provesNothing_andStartsNoCluster(@TempDir Path folder) {
+        StringWriter errors = new StringWriter();
+
+        int code = Chaos.commandLine().setErr(new PrintWriter(errors, true))
+                .execute("--python", folder.resolve("missing").toString(), "--reports", folder.toString());
+
+        assertThat(code).isEqualTo(3);
+        assertThat(errors.toString()).contains("--python needs an interpreter");
     }
 
     @Test

@@ -21,7 +21,7 @@ final class ErrorChecker implements Checker {
                 .forEach(error -> findings.require(false, "A client or a node failed unexpectedly.", error));
         List<Operation> lowDisks = Select.named(history.of(RunKeys.FAULT), "low-disk");
         for (Operation call : history.calls()) {
-            if (call.isFailed() && call.detail().contains("ResourceExhaustedException")) {
+            if (call.isFailed() && call.detail().contains("ResourceExhausted")) {
                 findings.require(
                         lowDisks.stream().anyMatch(fault -> fault.start() <= call.end() && call.start() <= fault.end()),
                         "A call was refused for a low disk, although no fault had filled one.",

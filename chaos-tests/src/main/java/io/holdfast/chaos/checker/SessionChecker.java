@@ -5,12 +5,16 @@ import io.holdfast.chaos.history.History;
 import io.holdfast.chaos.history.Operation;
 import io.holdfast.chaos.history.RunKeys;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Compares the loss of each session with the last call that the cluster acknowledged in it. */
 final class SessionChecker implements Checker {
+    /** Beginnings of the names of the exceptions for a lost grant, in Java and Python. */
+    private static final List<String> LOSSES = List.of("LeaseLost", "LockLost", "DeliveryLost", "StaleToken");
+
 
     @Override
     public String description() {
@@ -64,8 +68,7 @@ final class SessionChecker implements Checker {
             } else if (grant != null
                     && !call.is("late-write")
                     && !grant.workload().equals("leased-lock") // its grants end with their own leases
-                    && (call.detail().contains("LeaseLostException")
-                            || call.detail().contains("StaleTokenException"))) {
+                    && LOSSES.stream().anyMatch(call.detail()::contains)) {
                 Operation last = lastCalls.getOrDefault(grant.session(), grant);
                 findings.require(
                         last.start() - call.end() < TimeUnit.SECONDS.toNanos(1),

@@ -58,7 +58,12 @@ public final class ClientProcess implements AutoCloseable {
 
     /** Starts a client of any cluster, whose standard error goes into the folder. The caller must close it. */
     public static ClientProcess start(String addresses, Path folder, String name, Program program) {
-        ProcessBuilder builder = new ProcessBuilder(program.command(addresses, folder, name))
+        return start(folder, name, program.command(addresses, folder, name));
+    }
+
+    /** Starts a client in any language, whose standard error goes into the folder. The caller must close it. */
+    public static ClientProcess start(Path folder, String name, List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(
                         folder.resolve(name + ".err").toFile()));
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));

@@ -23,6 +23,7 @@ import io.holdfast.chaos.testbed.Clients;
 import io.holdfast.chaos.testbed.Equipment;
 import io.holdfast.chaos.testbed.Nodes;
 import io.holdfast.chaos.testbed.Testbed;
+import io.holdfast.chaos.workload.PythonProgram;
 import io.holdfast.chaos.workload.WorkloadProgram;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.ClusterUnavailableException;
@@ -66,6 +67,7 @@ public final class ChaosRun {
     private final String prefix = "chaos/" + UUID.randomUUID().toString().substring(0, 8) + "/";
     private final List<String> remarks = new ArrayList<>();
     private Optional<PlantedBug> bug = Optional.empty();
+    private Optional<PythonProgram> python = Optional.empty();
 
     /** Reason why the history lacks its audit; empty if it is complete. */
     private String incomplete = "The run ended before its audit.";
@@ -112,6 +114,10 @@ public final class ChaosRun {
     }
 
     private RunResult execute() throws IOException, InterruptedException {
+if (plan.python().isPresent()) {
+python = Optional.of(PythonProgram.prepare(plan.python().get(), folder.resolve("python"), plan.workloads()));
+remarks.add("Python clients run: " + String.join(", ", python.get().workloads()) + ".");
+}
         Set<Capability> needed = scenario.faultNames().stream()
                 .map(name -> scenario.fault(name).needs())
                 .collect(Collectors.toSet());
@@ -165,7 +171,7 @@ public final class ChaosRun {
         IntFunction<Program> programs =
                 number -> WorkloadProgram.of(historyFolder, prefix, number, plan.seed(), plan.workloads());
         Path logs = Files.createDirectories(folder.resolve("logs"));
-        try (Clients clients = new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, recorder)) {
+        try (Clients clients = new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, python, recorder)) {
             Testbed bed = new Testbed(nodes, clients, equipment, recorder, prefix, new Random(plan.seed()));
             if (nodes.isEmpty()) {
                 bed.connect().close(); // a wrong address is not a violation
@@ -245,6 +251,7 @@ public final class ChaosRun {
         if (!isViolated) {
             Findings evidence = RunEvidence.of(
                     history, plan.workloads(), !scenario.faultNames().isEmpty());
+python.ifPresent(program -> RunEvidence.addPython(history, program.workloads(), evidence));
             Optional.of(incomplete).filter(reason -> !reason.isEmpty()).ifPresent(evidence::unknown);
             findings.add(evidence);
         }

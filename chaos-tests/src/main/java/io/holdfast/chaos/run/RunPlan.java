@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param duration the time after which the run begins no further fault
  * @param against the addresses of a cluster that the user runs; empty if the run starts its own
  * @param isSecure whether the cluster uses TLS and authentication
+ * @param python the interpreter of the Python clients; empty if all clients use Java
  */
 public record RunPlan(
         List<String> workloads,
@@ -24,8 +25,8 @@ public record RunPlan(
         int rounds,
         Optional<Duration> duration,
         Optional<String> against,
-        boolean isSecure) {
-    /** Creates the plan of a run without TLS and authentication. */
+        boolean isSecure, Optional<String> python) {
+    /** Creates the plan of a run without TLS, authentication and Python. */
     public RunPlan(
             List<String> workloads,
             List<String> faults,
@@ -34,7 +35,7 @@ public record RunPlan(
             int rounds,
             Optional<Duration> duration,
             Optional<String> against) {
-        this(workloads, faults, seed, nodes, rounds, duration, against, false);
+        this(workloads, faults, seed, nodes, rounds, duration, against, false, Optional.empty());
     }
 
     /** @throws IllegalArgumentException if a setting is invalid; the message names the valid values */
@@ -53,7 +54,7 @@ public record RunPlan(
     }
 
     RunPlan withFaults(List<String> others) {
-        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure);
+        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure, python);
     }
 
     /** Returns the command that repeats the run. */
@@ -63,6 +64,7 @@ public record RunPlan(
                         .orElse(" --rounds " + rounds)
                 + against.map(addresses -> " --against " + addresses).orElse(" --nodes " + nodes)
                 + (isSecure ? " --secure" : "")
++ python.map(interpreter -> " --python " + interpreter).orElse("")
                 + (workloads.equals(Preset.ALL.workloads()) ? "" : " --workload " + String.join(",", workloads))
                 + (faults.equals(Parts.names(Fault.class))
                         ? ""

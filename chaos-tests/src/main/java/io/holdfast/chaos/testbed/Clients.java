@@ -8,10 +8,13 @@ import io.holdfast.chaos.cluster.ClusterFaultException;
 import io.holdfast.chaos.cluster.Program;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.workload.PythonProgram;
 import io.holdfast.chaos.workload.WorkloadProgram;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
@@ -22,6 +25,9 @@ import java.util.stream.LongStream;
  * progress.
  */
 public final class Clients implements AutoCloseable {
+
+    /** Beginning of the names of Python processes. */
+    public static final String PYTHON = "py";
 
     private static final int PROCESSES = 2;
     private static final Duration START_PATIENCE = Duration.ofMinutes(2);
@@ -39,6 +45,7 @@ public final class Clients implements AutoCloseable {
     private final Path logs;
     private final int processes;
     private final IntFunction<Program> programs;
+    private final Optional<PythonProgram> python;
     private final Recorder recorder;
     private final List<ClientProcess> all = new CopyOnWriteArrayList<>();
     private final List<ClientProcess> running = new CopyOnWriteArrayList<>();
@@ -48,13 +55,15 @@ public final class Clients implements AutoCloseable {
      *
      * @param hasWorkloads whether the run needs any process
      * @param programs returns the program of the process with a number
+     * @param python replaces the program in all processes but the first, with the same arguments
      */
     public Clients(
-            String addresses, Path logs, boolean hasWorkloads, IntFunction<Program> programs, Recorder recorder) {
+            String addresses, Path logs, boolean hasWorkloads, IntFunction<Program> programs, Optional<PythonProgram> python, Recorder recorder) {
         this.addresses = addresses;
         this.logs = logs;
         this.processes = hasWorkloads ? PROCESSES : 0;
         this.programs = programs;
+this.python = python;
         this.recorder = recorder;
     }
 
@@ -77,10 +86,18 @@ public final class Clients implements AutoCloseable {
     /** Starts a further process with these addresses, without waiting for it. */
     public ClientProcess add(String given) {
         int number = all.size() + 1;
-        ClientProcess process = ClientProcess.start(given, logs, "p" + number, programs.apply(number));
+        Program program = programs.apply(number);
+ClientProcess process = python.isPresent() && number > 1 ? startPython(given, PYTHON + number, program.arguments()) : ClientProcess.start(given, logs, "p" + number, program);
         all.add(process);
         running.add(process);
         return process;
+    }
+
+    private ClientProcess startPython(String given, String name, List<String> arguments) {
+        List<String> command = new ArrayList<>(python.orElseThrow().command());
+        command.addAll(List.of(given, name));
+        command.addAll(arguments);
+        return ClientProcess.start(logs, name, command);
     }
 
     /** Stops the workers of a process, closes its clients, and ends it. */
@@ -91,9 +108,10 @@ public final class Clients implements AutoCloseable {
         end(process, 0);
     }
 
-    /** Returns a random running process. */
+    /** Returns a random running process. In a run with Python, it is a Python process. */
     public ClientProcess any(Random random) {
-        return running.get(random.nextInt(running.size()));
+        int first = python.isPresent() ? 1 : 0;
+return running.get(first + random.nextInt(running.size() - first));
     }
 
     /** Sends a command to a process, and returns the number in its response. */
