@@ -62,8 +62,18 @@ final class RunOptions {
                     "Uses TLS and authentication. With --against, $$HOLDFAST_CA, $$HOLDFAST_CERT and $$HOLDFAST_KEY name the files.")
     private boolean secure;
 
-    @Option(names = "--python", paramLabel = "INTERPRETER", description = "Runs Python clients beside the Java ones. The interpreter needs the package holdfast-client.")
+    @Option(
+            names = "--python",
+            paramLabel = "INTERPRETER",
+            description =
+                    "Runs Python clients beside the Java ones. The interpreter needs the package holdfast-client.")
     private Optional<String> python = Optional.empty();
+
+    @Option(
+            names = "--think",
+            paramLabel = "MILLIS",
+            description = "Longest pause of a worker between two steps. Default: 25 for each workload.")
+    private Optional<Integer> think = Optional.empty();
 
     /** Deprecated: the least number of faults in all, instead of {@code --rounds}. */
     @Option(
@@ -108,7 +118,9 @@ final class RunOptions {
                             .orElse(rounds),
                     minutes.map(count -> Duration.ofMillis(Math.round(count * 60_000))),
                     against,
-                    secure, python);
+                    secure,
+                    python,
+                    think);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

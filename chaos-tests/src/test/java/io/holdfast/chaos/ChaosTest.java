@@ -27,6 +27,7 @@ class ChaosTest {
         "--fault meteor, kill-leader",
         "--workload stack, queue",
         "--nodes 4, Use 3 or 5",
+        "--think 1, 2 to 5000",
         "--minutes 0, positive",
         "soak --rounds 0, positive",
         "kills --kills 0, positive",
@@ -65,11 +66,22 @@ class ChaosTest {
     void missingInterpreter_provesNothing_andStartsNoCluster(@TempDir Path folder) {
         StringWriter errors = new StringWriter();
 
-        int code = Chaos.commandLine().setErr(new PrintWriter(errors, true))
+        int code = Chaos.commandLine()
+                .setErr(new PrintWriter(errors, true))
                 .execute("--python", folder.resolve("missing").toString(), "--reports", folder.toString());
 
         assertThat(code).isEqualTo(3);
         assertThat(errors.toString()).contains("--python needs an interpreter");
+    }
+
+    @Test
+    void replayCommand_hasTheInterpreterAndThePause() {
+        CommandLine command = Chaos.commandLine();
+
+        command.parseArgs("--think", "700", "--python", "python3");
+
+        assertThat(((RunOptions) command.getMixins().get("options")).plan(1).command())
+                .endsWith(" --python python3 --think 700");
     }
 
     @Test

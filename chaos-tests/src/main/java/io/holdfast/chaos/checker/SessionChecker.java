@@ -15,7 +15,6 @@ final class SessionChecker implements Checker {
     /** Beginnings of the names of the exceptions for a lost grant, in Java and Python. */
     private static final List<String> LOSSES = List.of("LeaseLost", "LockLost", "DeliveryLost", "StaleToken");
 
-
     @Override
     public String description() {
         return "A session keeps its grants until its TTL ends, or its grace period without a connection. "

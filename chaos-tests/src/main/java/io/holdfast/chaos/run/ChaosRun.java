@@ -114,10 +114,11 @@ public final class ChaosRun {
     }
 
     private RunResult execute() throws IOException, InterruptedException {
-if (plan.python().isPresent()) {
-python = Optional.of(PythonProgram.prepare(plan.python().get(), folder.resolve("python"), plan.workloads()));
-remarks.add("Python clients run: " + String.join(", ", python.get().workloads()) + ".");
-}
+        if (plan.python().isPresent()) {
+            python =
+                    Optional.of(PythonProgram.prepare(plan.python().get(), folder.resolve("python"), plan.workloads()));
+            remarks.add("Python clients run: " + String.join(", ", python.get().workloads()) + ".");
+        }
         Set<Capability> needed = scenario.faultNames().stream()
                 .map(name -> scenario.fault(name).needs())
                 .collect(Collectors.toSet());
@@ -168,8 +169,8 @@ remarks.add("Python clients run: " + String.join(", ", python.get().workloads())
             throws IOException, InterruptedException {
         String addresses =
                 plan.against().orElseGet(() -> nodes.orElseThrow().cluster().addresses());
-        IntFunction<Program> programs =
-                number -> WorkloadProgram.of(historyFolder, prefix, number, plan.seed(), plan.workloads());
+        IntFunction<Program> programs = number ->
+                WorkloadProgram.of(historyFolder, prefix, number, plan.seed(), plan.workloads(), plan.thinkMillis());
         Path logs = Files.createDirectories(folder.resolve("logs"));
         try (Clients clients = new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, python, recorder)) {
             Testbed bed = new Testbed(nodes, clients, equipment, recorder, prefix, new Random(plan.seed()));
@@ -251,7 +252,7 @@ remarks.add("Python clients run: " + String.join(", ", python.get().workloads())
         if (!isViolated) {
             Findings evidence = RunEvidence.of(
                     history, plan.workloads(), !scenario.faultNames().isEmpty());
-python.ifPresent(program -> RunEvidence.addPython(history, program.workloads(), evidence));
+            python.ifPresent(program -> RunEvidence.addPython(history, program.workloads(), evidence));
             Optional.of(incomplete).filter(reason -> !reason.isEmpty()).ifPresent(evidence::unknown);
             findings.add(evidence);
         }

@@ -57,7 +57,8 @@ final class RunEvidence implements Part {
     static void addPython(History history, List<String> workloads, Findings findings) {
         for (String workload : workloads) {
             findings.passed(1);
-            if (history.objects(workload).stream().flatMap(List::stream)
+            if (history.objects(workload).stream()
+                    .flatMap(List::stream)
                     .noneMatch(call -> call.worker().startsWith(Clients.PYTHON) && call.isOk() && !call.is("open"))) {
                 findings.unknown("No call of Python in the workload " + workload + " took effect. Use more --minutes.");
             }

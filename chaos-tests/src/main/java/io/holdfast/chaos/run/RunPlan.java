@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param against the addresses of a cluster that the user runs; empty if the run starts its own
  * @param isSecure whether the cluster uses TLS and authentication
  * @param python the interpreter of the Python clients; empty if all clients use Java
+ * @param think the longest pause of a worker between two steps, in milliseconds; empty for the default
  */
 public record RunPlan(
         List<String> workloads,
@@ -25,7 +26,9 @@ public record RunPlan(
         int rounds,
         Optional<Duration> duration,
         Optional<String> against,
-        boolean isSecure, Optional<String> python) {
+        boolean isSecure,
+        Optional<String> python,
+        Optional<Integer> think) {
     /** Creates the plan of a run without TLS, authentication and Python. */
     public RunPlan(
             List<String> workloads,
@@ -35,7 +38,7 @@ public record RunPlan(
             int rounds,
             Optional<Duration> duration,
             Optional<String> against) {
-        this(workloads, faults, seed, nodes, rounds, duration, against, false, Optional.empty());
+        this(workloads, faults, seed, nodes, rounds, duration, against, false, Optional.empty(), Optional.empty());
     }
 
     /** @throws IllegalArgumentException if a setting is invalid; the message names the valid values */
@@ -44,6 +47,9 @@ public record RunPlan(
         faults = faults.stream().distinct().sorted().toList();
         workloads.forEach(name -> Parts.named(Workload.class, name));
         faults.forEach(name -> Parts.named(Fault.class, name));
+        if (think.filter(millis -> millis < 2 || millis > 5_000).isPresent()) { // longer pauses look like hangs
+            throw new IllegalArgumentException("--think is " + think.get() + ". Use 2 to 5000 milliseconds.");
+        }
         if (nodes != 3 && nodes != 5) {
             throw new IllegalArgumentException("--nodes is " + nodes + ". Use 3 or 5.");
         }
@@ -53,8 +59,13 @@ public record RunPlan(
         }
     }
 
+    /** Returns the longest pause. The default keeps the total load the same for any number of workloads. */
+    int thinkMillis() {
+        return think.orElse(25 * workloads.size());
+    }
+
     RunPlan withFaults(List<String> others) {
-        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure, python);
+        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure, python, think);
     }
 
     /** Returns the command that repeats the run. */
@@ -64,7 +75,8 @@ public record RunPlan(
                         .orElse(" --rounds " + rounds)
                 + against.map(addresses -> " --against " + addresses).orElse(" --nodes " + nodes)
                 + (isSecure ? " --secure" : "")
-+ python.map(interpreter -> " --python " + interpreter).orElse("")
+                + python.map(interpreter -> " --python " + interpreter).orElse("")
+                + think.map(millis -> " --think " + millis).orElse("")
                 + (workloads.equals(Preset.ALL.workloads()) ? "" : " --workload " + String.join(",", workloads))
                 + (faults.equals(Parts.names(Fault.class))
                         ? ""

@@ -58,12 +58,17 @@ public final class Clients implements AutoCloseable {
      * @param python replaces the program in all processes but the first, with the same arguments
      */
     public Clients(
-            String addresses, Path logs, boolean hasWorkloads, IntFunction<Program> programs, Optional<PythonProgram> python, Recorder recorder) {
+            String addresses,
+            Path logs,
+            boolean hasWorkloads,
+            IntFunction<Program> programs,
+            Optional<PythonProgram> python,
+            Recorder recorder) {
         this.addresses = addresses;
         this.logs = logs;
         this.processes = hasWorkloads ? PROCESSES : 0;
         this.programs = programs;
-this.python = python;
+        this.python = python;
         this.recorder = recorder;
     }
 
@@ -87,7 +92,9 @@ this.python = python;
     public ClientProcess add(String given) {
         int number = all.size() + 1;
         Program program = programs.apply(number);
-ClientProcess process = python.isPresent() && number > 1 ? startPython(given, PYTHON + number, program.arguments()) : ClientProcess.start(given, logs, "p" + number, program);
+        ClientProcess process = python.isPresent() && number > 1
+                ? startPython(given, PYTHON + number, program.arguments())
+                : ClientProcess.start(given, logs, "p" + number, program);
         all.add(process);
         running.add(process);
         return process;
@@ -111,7 +118,7 @@ ClientProcess process = python.isPresent() && number > 1 ? startPython(given, PY
     /** Returns a random running process. In a run with Python, it is a Python process. */
     public ClientProcess any(Random random) {
         int first = python.isPresent() ? 1 : 0;
-return running.get(first + random.nextInt(running.size() - first));
+        return running.get(first + random.nextInt(running.size() - first));
     }
 
     /** Sends a command to a process, and returns the number in its response. */

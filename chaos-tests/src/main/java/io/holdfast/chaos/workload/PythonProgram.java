@@ -17,7 +17,8 @@ import java.util.Objects;
  * @param workloads the workloads of the run that it has
  */
 public record PythonProgram(List<String> command, List<String> workloads) {
-    private static final List<String> FILES = List.of("program.py", "history.py", "worker.py", "containers.py", "synchronizers.py");
+    private static final List<String> FILES =
+            List.of("program.py", "history.py", "worker.py", "containers.py", "synchronizers.py");
 
     /**
      * Copies the sources into a new folder, and checks that the interpreter can run them.
@@ -36,7 +37,8 @@ public record PythonProgram(List<String> command, List<String> workloads) {
         try {
             offered = List.of(SystemCommand.run(command.toArray(String[]::new)).split("\\s+"));
         } catch (IOException e) {
-            throw new ClusterFaultException("--python needs an interpreter with the package holdfast-client. " + e.getMessage(), e);
+            throw new ClusterFaultException(
+                    "--python needs an interpreter with the package holdfast-client. " + e.getMessage(), e);
         }
         List<String> workloads = wanted.stream().filter(offered::contains).toList();
         if (workloads.isEmpty()) {

@@ -62,6 +62,7 @@ public final class WorkloadProgram {
     private final String prefix;
     private final Random seeds;
     private final List<String> workloads;
+    private final int thinkMillis;
     private final AtomicLong unique;
     private final List<HoldfastClient> clients = new CopyOnWriteArrayList<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
@@ -78,6 +79,7 @@ public final class WorkloadProgram {
         unique = new AtomicLong(Long.parseLong(args[4]) * UNIQUE_PER_PROCESS);
         seeds = new Random(Long.parseLong(args[5]) + unique.get());
         workloads = List.of(args[6].split(","));
+        thinkMillis = Integer.parseInt(args[7]);
     }
 
     /**
@@ -86,7 +88,8 @@ public final class WorkloadProgram {
      * @param prefix the beginning of the names of all objects
      * @param number a positive number that no other process of the run has
      */
-    public static Program of(Path history, String prefix, int number, long seed, List<String> workloads) {
+    public static Program of(
+            Path history, String prefix, int number, long seed, List<String> workloads, int thinkMillis) {
         return Program.of(
                 WorkloadProgram.class,
                 List.of(
@@ -94,7 +97,8 @@ public final class WorkloadProgram {
                         prefix,
                         Integer.toString(number),
                         Long.toString(seed),
-                        String.join(",", workloads)));
+                        String.join(",", workloads),
+                        Integer.toString(thinkMillis)));
     }
 
     public static void main(String[] args) throws IOException {
@@ -225,9 +229,9 @@ public final class WorkloadProgram {
         return unique.incrementAndGet();
     }
 
-    /** Returns the maximum pause between two steps. It keeps the total load the same for any number of workloads. */
+    /** Returns the maximum pause between two steps. */
     int thinkMillis() {
-        return 25 * workloads.size();
+        return thinkMillis;
     }
 
     boolean isStopping() {

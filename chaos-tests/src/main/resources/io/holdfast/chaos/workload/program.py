@@ -33,10 +33,11 @@ def say(line: str) -> None:
 class Program:
     """Has one blocking client and one for asyncio, each with one worker for each workload."""
 
-    def __init__(self, addresses: str, name: str, folder: str, prefix: str, number: str, seed: str, names: str) -> None:
+    def __init__(self, arguments: list[str]) -> None:
+        addresses, name, folder, prefix, number, seed, names, think_millis = arguments
         self.name = name
         self.history = History(Path(folder, f"{name}.tsv"))
-        self.process = Process(prefix, int(number), len(names.split(",")))
+        self.process = Process(prefix, int(number), int(think_millis))
         self.clients: list[Any] = []
         self.workers: list[Worker] = []
         for variable in ("CA", "CERT", "KEY", "TOKEN", "USER"):  # only the settings of the run count
@@ -129,7 +130,7 @@ def main() -> None:
     logging.basicConfig(format="%(asctime)s %(levelname)s %(message)s")
     logging.getLogger("holdfast").setLevel(logging.DEBUG)
     try:
-        Program(*sys.argv[1:]).run()
+        Program(sys.argv[1:]).run()
     except Exception:
         traceback.print_exc()
     finally:

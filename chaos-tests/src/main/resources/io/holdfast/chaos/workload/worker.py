@@ -37,10 +37,10 @@ class CallFailedError(Exception):
 class Process:
     """State that the workers of a process share."""
 
-    def __init__(self, prefix: str, number: int, workloads: int) -> None:
+    def __init__(self, prefix: str, number: int, think_millis: int) -> None:
         self.prefix = prefix
         self.unique = itertools.count(number * UNIQUE_PER_PROCESS + 1).__next__
-        self.think_seconds = 0.025 * workloads
+        self.think_seconds = think_millis / 1000
         self.stopping = False
         self.resumed = threading.Event()
         self.resumed.set()

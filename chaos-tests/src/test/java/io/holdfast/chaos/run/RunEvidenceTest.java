@@ -30,7 +30,8 @@ class RunEvidenceTest {
     @ParameterizedTest
     @CsvSource({"py2.0, add, VALID", "py2.0, open, UNKNOWN", "p1.0, add, UNKNOWN"})
     void runWithPython_needsACallOfPython(String worker, String call, Verdict expected) {
-        History history = new History(List.of(new Operation(worker, 1, "counter/x", call, List.of(), RecordType.OK, List.of(), 0, 1, "")));
+        History history = new History(
+                List.of(new Operation(worker, 1, "counter/x", call, List.of(), RecordType.OK, List.of(), 0, 1, "")));
         var findings = RunEvidence.of(history, List.of(), false);
 
         RunEvidence.addPython(history, List.of("counter"), findings);

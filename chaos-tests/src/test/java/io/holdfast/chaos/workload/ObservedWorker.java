@@ -66,7 +66,7 @@ final class ObservedWorker extends SessionsGrpc.SessionsImplBase implements Auto
                 .start();
         String prefix = folder.getFileName() + "/";
         WorkloadProgram program = new WorkloadProgram(new String[] {
-            "127.0.0.1:" + proxy.getPort(), "program", folder.toString(), prefix, "1", "1", workload.name()
+            "127.0.0.1:" + proxy.getPort(), "program", folder.toString(), prefix, "1", "1", workload.name(), "25"
         });
         HoldfastClient client = program.connect(workload.name());
         Recorder recorder = new Recorder(new HistoryFile(folder, "worker"), workload.name(), client::sessionId);
