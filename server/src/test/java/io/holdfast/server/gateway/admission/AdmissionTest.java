@@ -313,6 +313,7 @@ class AdmissionTest {
 
     @Test
     void elementsOfASet_countAsEntries_andTheirPartsCountTogether() {
+        version = ClusterVersions.SETS;
         Command.Builder command = command();
         var update = command.getSetBuilder().getUpdateBuilder();
         update.addAllAdd(Collections.nCopies(Limits.UPDATE_ENTRIES, SMALL));
