@@ -149,8 +149,9 @@ public final class UsageRecount {
                         Tables.DICT_ENTRIES,
                         head(object.getKind() == Kind.KIND_SET ? Tables.SETS : Tables.DICTS, id)
                                 .getContents(),
-                        entry ->
-                                entry.row().getOriginalBytes() + entry.key().lengthAfter(1) + element(entry.row().getValue()));
+                        entry -> entry.row().getOriginalBytes()
+                                + entry.key().lengthAfter(1)
+                                + element(entry.row().getValue()));
             case KIND_NAMESPACE ->
                 sum(
                         Tables.NAMESPACE_ATTRIBUTES,
