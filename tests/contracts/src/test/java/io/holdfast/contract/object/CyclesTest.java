@@ -14,6 +14,7 @@ import io.holdfast.contract.SharedCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -183,7 +184,7 @@ class CyclesTest {
     private static List<Object> objectsWithoutContents(HoldfastClient client, String name) {
         return KindSample.all().entrySet().stream()
                 .<Object>map(kind -> kind.getValue().open().apply(client, name + "/" + kind.getKey()))
-                .filter(object -> !(object instanceof List || object instanceof Map))
+                .filter(object -> !(object instanceof List || object instanceof Set || object instanceof Map))
                 .toList();
     }
 }
