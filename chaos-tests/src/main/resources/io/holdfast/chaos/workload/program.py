@@ -47,6 +47,8 @@ class Program:
             self.add(client, f"{name}.{index}", sorted(STEPS.keys() & names.split(",")), seed)
 
     def add(self, client: Any, name: str, workloads: list[str], seed: str) -> None:
+        session, before = 0, ""
+
         def recorder(worker: str) -> Recorder:
             return Recorder(self.history, worker, lambda: client.session_id)
 
@@ -57,7 +59,6 @@ class Program:
                 say("lost")
             session, before = client.session_id, now.name
 
-        session, before = 0, ""
         client.add_listener(changed)
         self.clients.append(client)
         for each in workloads:
