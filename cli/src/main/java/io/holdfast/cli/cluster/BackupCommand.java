@@ -2,6 +2,8 @@
 package io.holdfast.cli.cluster;
 
 import io.holdfast.cli.common.ClusterSubcommand;
+import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.StandardStreams;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.protocol.v1.BackupChunk;
 import io.holdfast.protocol.v1.BackupHeader;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Parameters;
 public final class BackupCommand extends ClusterSubcommand {
     private static final Duration BACKUP_PATIENCE = Duration.ofHours(6);
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to write.")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to write, or - for standard output.")
     private @Nullable Path file;
 
     @Option(
@@ -49,6 +51,9 @@ public final class BackupCommand extends ClusterSubcommand {
         if (target == null) {
             throw usage("name the file to write");
         }
+        if (StandardStreams.areNamedBy(target) && StandardStreams.isOutputTerminal()) {
+            throw usage("standard output is a terminal; redirect it, or name a file");
+        }
         try (ClusterConnection cluster = connect()) {
             if (node.isEmpty()) {
                 cluster.leader(PATIENCE); // waits for an election
@@ -61,6 +66,10 @@ public final class BackupCommand extends ClusterSubcommand {
                             () -> warn("no node leads, so the backup may lack acknowledged changes"));
             BackupFile.Summary summary = cluster.member(node.isEmpty() ? source(report) : node)
                     .call(BACKUP_PATIENCE, admin -> save(admin.backup(request.build()), target));
+            if (StandardStreams.areNamedBy(target)) {
+                text(target, summary).lines().forEach(this::warn);
+                return ExitCode.OK;
+            }
             return print(text(target, summary), data(summary));
         }
     }
@@ -75,7 +84,14 @@ public final class BackupCommand extends ClusterSubcommand {
 
     private static BackupFile.Summary save(Iterator<BackupChunk> chunks, Path target) {
         try {
-            return BackupFile.save(chunks, target);
+            if (!StandardStreams.areNamedBy(target)) {
+                return BackupFile.save(chunks, target);
+            }
+            BackupFile.Summary summary = BackupFile.send(chunks, System.out);
+            if (System.out.checkError()) {
+                throw new CommandFailedException("the backup cannot be written to standard output");
+            }
+            return summary;
         } catch (IOException e) {
             throw new CommandFailedException(
                     target + " was not written (" + e + "); check its folder and the free space", e);
@@ -86,7 +102,7 @@ public final class BackupCommand extends ClusterSubcommand {
         BackupHeader header = summary.header();
         return "%s is complete: %d rows of the cluster '%s' (%s) at index %d, from %s at %s%nSHA-256 of the content: %s"
                 .formatted(
-                        file,
+                        StandardStreams.areNamedBy(file) ? "the backup" : file,
                         summary.rows(),
                         header.getCluster(),
                         header.getClusterId(),
@@ -102,7 +118,7 @@ public final class BackupCommand extends ClusterSubcommand {
 
     @Command(name = "verify", description = "Checks the checksum of a backup, and describes it. Needs no cluster.")
     static final class Verify extends Subcommand {
-        @Parameters(paramLabel = "FILE", description = "The backup.")
+        @Parameters(paramLabel = "FILE", description = "The backup, or - for standard input.")
         private Path file = Path.of("");
 
         @Override

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.common;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -21,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads arguments and writes results as JSON. */
 public final class Json {
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER) // JDK 17 prints 2e23 as 1.9999999999999998E23
+            .build();
     private static final JsonFormat.Printer MESSAGES = JsonFormat.printer()
             .preservingProtoFieldNames()
             .alwaysPrintFieldsWithNoPresence()
@@ -36,14 +44,29 @@ public final class Json {
     /**
      * Returns the maps, lists and single values in a JSON text.
      *
-     * @throws IllegalArgumentException if the text is not JSON
+     * @throws IllegalArgumentException if the text is not JSON, has a key twice, or has a number that would change
      */
     public static @Nullable Object read(String text) {
-        try {
+        try (JsonParser tokens = MAPPER.createParser(text)) {
+            while (tokens.nextToken() != null) {
+                if (tokens.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+                    Reals.parse(tokens.getText());
+                }
+            }
             return MAPPER.readValue(text, Object.class);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("'" + text + "' is not JSON: " + e.getOriginalMessage(), e);
+            String line =
+                    e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
+            throw new IllegalArgumentException(
+                    excerpt(text) + " is not JSON" + line + ": " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the beginning of a value in quotes, for a message. */
+    public static String excerpt(String text) {
+        return "'" + text.replaceFirst("(?s)\\A(.{60}).+", "$1...") + "'";
     }
 
     /**

@@ -3,6 +3,7 @@ package io.holdfast.cli.common;
 
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.TlsOptions;
+import io.holdfast.protocol.text.TextInput;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
@@ -10,9 +11,7 @@ import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.tls.TlsSettings;
-import java.io.IOException;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -60,13 +59,16 @@ public final class LoginOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "A file with a token. Default: the token in $$HOLDFAST_TOKEN.")
+            description = "A file with a token, or - for standard input. Default: the token in $$HOLDFAST_TOKEN.")
     private @Nullable Path tokenFile;
 
     @Option(names = "--insecure", description = "Sends the password or token to other machines even without TLS.")
     private boolean insecure;
 
     private @Nullable String password;
+
+    /** Content of the token file, which may be a pipe; null before it is read. */
+    private @Nullable String fileContent;
 
     /** Returns the login for the Admin services at these addresses. */
     public AdminLogin admin(Optional<ClusterConfig> config, List<Endpoint> addresses) {
@@ -98,7 +100,7 @@ public final class LoginOptions {
                 .ifPresent(client::tls);
         if (user != null) {
             client.password(user, password());
-        } else if (tokenFile != null) {
+        } else if (tokenFile != null && !StandardStreams.areNamedBy(tokenFile)) {
             client.tokenFile(tokenFile);
         } else {
             token().ifPresent(client::token);
@@ -153,14 +155,15 @@ public final class LoginOptions {
     }
 
     private Optional<String> token() {
-        try {
-            return Optional.ofNullable(
-                            tokenFile == null ? System.getenv("HOLDFAST_TOKEN") : Files.readString(tokenFile))
-                    .map(String::strip);
-        } catch (IOException e) {
-            throw usage("the token in " + tokenFile + " cannot be read: "
-                    + e.getClass().getSimpleName());
+        return Optional.ofNullable(tokenFile == null ? System.getenv("HOLDFAST_TOKEN") : read(tokenFile))
+                .map(text -> TextInput.bare(text).strip());
+    }
+
+    private String read(Path file) {
+        if (fileContent == null) {
+            fileContent = StandardStreams.read(file, TextInput.SECRET_BYTES);
         }
+        return fileContent;
     }
 
     private ParameterException usage(String problem) {

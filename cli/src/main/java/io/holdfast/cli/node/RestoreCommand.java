@@ -34,7 +34,7 @@ public final class RestoreCommand extends Subcommand {
             description = "The node that gets the state. Default: the first node on this machine.")
     private String node = "";
 
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup, or - for standard input.")
     private Path file = Path.of("");
 
     @Override

@@ -71,12 +71,12 @@ final class Clauses {
 
     private <T extends @Nullable Object> Precondition compare(Read<T> read, Function<String, T> parser) {
         return switch (oneOf(COMPARISONS)) {
-            case "eq" -> read.isEqualTo(parser.apply(next("a VALUE")));
-            case "ne" -> read.isNotEqualTo(parser.apply(next("a VALUE")));
-            case "lt" -> read.isLessThan(parser.apply(next("a VALUE")));
-            case "le" -> read.isAtMost(parser.apply(next("a VALUE")));
-            case "gt" -> read.isGreaterThan(parser.apply(next("a VALUE")));
-            case "ge" -> read.isAtLeast(parser.apply(next("a VALUE")));
+            case "eq" -> read.isEqualTo(parser.apply(nextValue()));
+            case "ne" -> read.isNotEqualTo(parser.apply(nextValue()));
+            case "lt" -> read.isLessThan(parser.apply(nextValue()));
+            case "le" -> read.isAtMost(parser.apply(nextValue()));
+            case "gt" -> read.isGreaterThan(parser.apply(nextValue()));
+            case "ge" -> read.isAtLeast(parser.apply(nextValue()));
             case "present" -> read.isPresent();
             default -> read.isAbsent();
         };
@@ -92,14 +92,14 @@ final class Clauses {
         }
         if (found instanceof QueueInfo && List.of("get", "put").contains(verb)) {
             SharedQueue<Object> queue = queue(name, found);
-            return verb.equals("get") ? queue.step().size() : queue.step().put(values.value(next("a VALUE")));
+            return verb.equals("get") ? queue.step().size() : queue.step().put(values.value(nextValue()));
         }
         return switch (verb) {
             case "get" -> dict(name, found).step().get(next("a KEY"));
             case "set" ->
                 dict(name, found)
                         .step()
-                        .put(next("a KEY"), values.value(next("a VALUE")))
+                        .put(next("a KEY"), values.value(nextValue()))
                         .withoutResult();
             case "delete" -> dict(name, found).step().remove(next("a KEY")).withoutResult();
             default -> throw wrongKind(name, found);
@@ -111,7 +111,7 @@ final class Clauses {
         if (verb.equals("get")) {
             return value.get();
         }
-        T operand = ValueOption.cell(typecode, next("a VALUE"));
+        T operand = ValueOption.cell(typecode, nextValue());
         return verb.equals("set") ? value.set(operand) : value.addAndGet(operand);
     }
 
@@ -132,6 +132,10 @@ final class Clauses {
 
     private static CommandFailedException wrongKind(String name, ObjectInfo found) {
         return ObjectSubcommand.wrongKind(name, found, "another kind in this clause; see 'holdfast txn --help'");
+    }
+
+    private String nextValue() {
+        return values.text(next("a VALUE"));
     }
 
     private String next(String expected) {

@@ -56,7 +56,7 @@ public final class ElectCommand extends ProgramSubcommand {
                 ? open(client, lockDelay)
                 : find(client)
                         .map(found -> election(client, found))
-                        .orElseGet(() -> open(client, ElectionOptions.DEFAULT.lockDelay()));
+                        .orElseGet(() -> created("election", open(client, ElectionOptions.DEFAULT.lockDelay())));
         try (Leadership<Object> term = election.tryCampaign(value, timeout)) {
             if (term == null) {
                 return timedOut("'" + name + "' was not won in time; 'inspect' shows its leader");

@@ -92,16 +92,18 @@ public final class LockCommand extends ProgramSubcommand {
             if (key != null || (read && write)) {
                 throw new CommandFailedException("use only one of --read, --write and --key");
             }
-            SharedReadWriteLock both =
-                    find(client).map(found -> readWriteLock(client, found)).orElseGet(() -> client.readWriteLock(name));
+            SharedReadWriteLock both = find(client)
+                    .map(found -> readWriteLock(client, found))
+                    .orElseGet(() -> created("read/write lock", client.readWriteLock(name)));
             return read ? both.readLock() : both.writeLock();
         }
         String part = key;
         return part == null
-                ? find(client).map(found -> mutex(client, found)).orElseGet(() -> client.lock(name))
+                ? find(client).map(found -> mutex(client, found)).orElseGet(() -> created("lock", client.lock(name)))
                 : find(client)
                         .map(found -> mutex(client, found, part))
-                        .orElseGet(() -> client.locks(name).get(part));
+                        .orElseGet(
+                                () -> created("lock table", client.locks(name)).get(part));
     }
 
     private String label() {

@@ -44,6 +44,16 @@ abstract class ObjectSubcommand extends SessionSubcommand {
         }
     }
 
+    /** Reports an object that the command has created, because its name may be misspelt. Returns the object. */
+    final <T> T created(String kind, T object) {
+        reportCreated(kind);
+        return object;
+    }
+
+    final void reportCreated(String kind) {
+        warn("created the " + kind + " '" + name + "'");
+    }
+
     /** Opens an existing Lock or RLock with its own options. */
     final SharedMutex mutex(HoldfastClient client, ObjectInfo found) {
         if (found instanceof ReadWriteLockInfo) {

@@ -43,7 +43,7 @@ public final class QueueCommand extends CommandGroup {
         }
 
         final SharedQueue<Object> openOrCreate(HoldfastClient client) {
-            return find(client).map(found -> open(client, found)).orElseGet(() -> client.queue(name));
+            return find(client).map(found -> open(client, found)).orElseGet(() -> created("queue", client.queue(name)));
         }
     }
 
@@ -72,7 +72,7 @@ public final class QueueCommand extends CommandGroup {
 
         @Override
         int run(HoldfastClient client) throws InterruptedException {
-            Object value = values.value(item);
+            Object value = values.value(values.text(item));
             if (delay != null) {
                 return putDelayed(openOrCreate(client).putDelayedAsync(value, delay));
             }

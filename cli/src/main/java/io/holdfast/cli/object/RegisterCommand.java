@@ -61,8 +61,12 @@ public final class RegisterCommand extends ObjectSubcommand {
 
     @Override
     int run(HoldfastClient client) throws InterruptedException {
-        Object content = values.value(value); // first, so that a wrong value creates no dict
+        Object content = values.value(values.text(value)); // first, so that a wrong value creates no dict
+        boolean isNew = find(client).isEmpty();
         Registration unused = dict(client).register(key, content); // the end of the session removes the entry
+        if (isNew) {
+            reportCreated("dict");
+        }
         if (command.isEmpty()) {
             print("registered", Map.of("name", name, "key", key));
             new CountDownLatch(1).await();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
@@ -47,10 +48,15 @@ public final class SetCommand extends ObjectSubcommand {
         if (isSorted && arguments.size() == 1) {
             throw usage("--sorted is for a dict; add a KEY");
         }
+        String value = values.text(arguments.get(arguments.size() - 1));
+        Optional<ObjectInfo> found = find(client);
         if (arguments.size() == 1) {
-            setWhole(client, find(client), arguments.get(0));
+            setWhole(client, found, value);
         } else {
-            setElement(client, find(client), arguments.get(0), arguments.get(1));
+            setElement(client, found, arguments.get(0), value);
+        }
+        if (found.isEmpty()) {
+            reportCreated(arguments.size() > 1 ? "dict" : FLAGS.contains(value) ? "event" : "value");
         }
         return print("", Map.of("name", name));
     }
@@ -78,7 +84,7 @@ public final class SetCommand extends ObjectSubcommand {
         switch (value) {
             case "true" -> event.set();
             case "false" -> event.clear();
-            default -> throw usage("'" + name + "' is an event; write true or false, not '" + value + "'");
+            default -> throw usage("'" + name + "' is an event; write true or false, not " + Json.excerpt(value));
         }
     }
 

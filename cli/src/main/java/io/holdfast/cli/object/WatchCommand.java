@@ -85,7 +85,8 @@ public final class WatchCommand extends ObjectSubcommand {
                 throw new CommandFailedException(String.valueOf(e.getMessage()), e);
             }
         }
-        ObjectInfo found = find(client).orElseGet(() -> client.event(name).inspect());
+        ObjectInfo found = find(client)
+                .orElseGet(() -> created("event", client.event(name)).inspect());
         boolean happened = switch (found.object().kind()) {
             case QUEUE ->
                 client.queue(name, Object.class, ((QueueInfo) found).options()).join(timeout);

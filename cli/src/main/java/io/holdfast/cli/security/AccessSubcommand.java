@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.holdfast.cli.common.ClusterSubcommand;
+import io.holdfast.cli.common.StandardStreams;
+import io.holdfast.protocol.text.TextInput;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.GetAccessRequest;
-import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -36,18 +34,25 @@ abstract class AccessSubcommand extends ClusterSubcommand {
     }
 
     /** Reads a new password: twice from the terminal, or else the first line of standard input. */
-    final String newPassword() throws IOException {
-        Optional<Console> terminal = Optional.ofNullable(System.console());
-        String password = terminal.isPresent()
-                ? typed(terminal.get(), "New password: ")
-                : new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-        if (password == null || password.isEmpty()) {
+    final String newPassword() {
+        Optional<Console> terminal =
+                Optional.ofNullable(System.console()).filter(console -> StandardStreams.isInputTerminal());
+        String password = terminal.isPresent() ? typed(terminal.get(), "New password: ") : piped();
+        if (password.isEmpty()) {
             throw usage("the new password is empty; type it, or write it to standard input");
         }
         if (terminal.isPresent() && !password.equals(typed(terminal.get(), "The same again: "))) {
             throw usage("the two passwords differ");
         }
         return password;
+    }
+
+    private String piped() {
+        try {
+            return TextInput.firstLine(System.in);
+        } catch (IOException e) {
+            throw usage("the password on standard input " + TextInput.problem(e));
+        }
     }
 
     private static String typed(Console terminal, String prompt) {

@@ -7,7 +7,6 @@ import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.User;
 import io.holdfast.protocol.v1.UserChange;
 import io.holdfast.statemachine.access.Policy;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -59,7 +58,7 @@ public final class UserCommand extends CommandGroup {
         @Option(names = "--role", split = ",", paramLabel = "ROLE", description = "Gives the user a role.")
         private List<String> roles = new ArrayList<>();
 
-        final UserChange.Builder additions() throws IOException {
+        final UserChange.Builder additions() {
             UserChange.Builder user = UserChange.newBuilder()
                     .setName(name)
                     .addAllAddCertificates(certificates)
@@ -71,7 +70,7 @@ public final class UserCommand extends CommandGroup {
     @Command(name = "add", description = "Adds a user. The user root has all rights; others have those of their roles.")
     static final class Add extends Edit {
         @Override
-        public Integer call() throws IOException {
+        public Integer call() {
             return change(AccessChange.newBuilder().setAddUser(additions()), "user " + name + " added");
         }
     }
@@ -88,7 +87,7 @@ public final class UserCommand extends CommandGroup {
         private List<String> removedRoles = new ArrayList<>();
 
         @Override
-        public Integer call() throws IOException {
+        public Integer call() {
             if (hasPassword && removesPassword) {
                 throw usage("--password and --remove-password contradict each other; use one of them");
             }

@@ -51,7 +51,10 @@ class ObjectCommandsTest {
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(output, true))
                 .execute(Stream.of(words, arguments).flatMap(Stream::of).toArray(String[]::new));
-        return (code + " " + output).strip();
+        // InputAndOutputTest checks these notices.
+        return (code + " " + output)
+                .replaceAll("holdfast: created the .*\n", "")
+                .strip();
     }
 
     /** Runs one command for each line, and requires that its result begins with the text after the bar. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.security;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +59,8 @@ class SecurityCommandsTest {
     private void play(String lines) {
         lines.lines()
                 .map(line -> line.split(" *\\| ", 2))
-                .forEach(step -> assertThat(run(step[0], "a new password\n").replaceAll("\\s+", " "))
+                .forEach(step -> assertThat(
+                                run(step[0], "\uFEFFa new password\r\n").replaceAll("\\s+", " "))
                         .as(step[0])
                         .matches(step[1] + ".*"));
     }
@@ -102,7 +104,8 @@ class SecurityCommandsTest {
                     """);
             Files.writeString(
                     folder.resolve("token"),
-                    run("token add ann --ttl 1h ROOT", "").substring(2));
+                    "\uFEFF" + run("token add ann --ttl 1h ROOT", "").substring(2) + "\r\n",
+                    UTF_16LE);
             play("""
                     set jobs/n 7 --token-file @/token         | 0
                     set other 7 --token-file @/token          | 1 .* 'ann' lacks the right

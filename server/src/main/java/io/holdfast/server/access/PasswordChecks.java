@@ -8,6 +8,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
+import io.holdfast.protocol.text.TextInput;
 import io.holdfast.protocol.v1.User;
 import io.holdfast.server.threads.NodeThreads;
 import java.security.SecureRandom;
@@ -17,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks passwords on one thread, so that guessing uses at most one processor. It remembers the results, because each
@@ -71,10 +73,26 @@ final class PasswordChecks implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        CompletableFuture<Boolean> result = run(address, () -> Passwords.matches(password, user.getPasswordHash()));
+        CompletableFuture<Boolean> result = run(address, () -> check(user, password));
         results.put(key, result);
         allowed.take(nanoTime.getAsLong()); // before the result, so that parallel guesses count too
         return result;
+    }
+
+    /**
+     * Accepts a password also with the additions of an editor, which {@code $(cat file)} keeps. Clients cannot remove
+     * them, because earlier releases have stored passwords with a byte order mark.
+     */
+    private static boolean check(User user, String password) {
+        if (!Passwords.matches(password, user.getPasswordHash())) {
+            String bare = TextInput.bare(password);
+            return !bare.equals(password) && Passwords.matches(bare, user.getPasswordHash());
+        }
+        if (password.startsWith("\uFEFF")) {
+            LoggerFactory.getLogger(PasswordChecks.class)
+                    .warn("password begins with a byte order mark; set it again user={}", user.getName());
+        }
+        return true;
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.backup;
 
+import com.google.common.collect.Iterators;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.BackupChunk;
@@ -17,6 +18,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -106,36 +109,65 @@ public final class BackupFile {
         }
     }
 
-    /**
-     * Reads and verifies a backup. The rows are valid only if this method returns.
-     *
-     * @throws IOException if the file is damaged or incomplete, or needs a later release
-     */
-    public static Summary read(Path file, Consumer<List<Store.Change>> rows) throws IOException {
-        MessageDigest digest = newDigest();
-        try (InputStream compressed = Files.newInputStream(file);
-                DataInputStream in = new DataInputStream(new DigestInputStream(
-                        new BufferedInputStream(new GZIPInputStream(compressed, BUFFER_BYTES)), digest))) {
-            BackupHeader header = readHeader(in, file);
-            long count = readRows(in, rows);
-            byte[] checksum = digest.digest();
-            if (!Arrays.equals(checksum, in.readNBytes(checksum.length)) || in.read() >= 0) {
-                throw new ZipException("wrong checksum");
+    /** Compresses and verifies a backup while it passes to a stream. After a failure, the stream has no valid end. */
+    public static Summary send(Iterator<BackupChunk> chunks, OutputStream target) throws IOException {
+        GZIPOutputStream out = new GZIPOutputStream(target, BUFFER_BYTES);
+        Iterator<InputStream> copied = Iterators.transform(chunks, chunk -> {
+            try {
+                chunk.getData().writeTo(out);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-            return new Summary(header, count, HexFormat.of().formatHex(checksum));
-        } catch (EOFException | ZipException | InvalidProtocolBufferException e) {
-            String reason = e instanceof EOFException ? "it ends early" : String.valueOf(e.getMessage());
-            throw new IOException(file + " is damaged or is not a backup (" + reason + "); use another backup", e);
+            return chunk.getData().newInput();
+        });
+        try {
+            Summary summary =
+                    readContent(new SequenceInputStream(Iterators.asEnumeration(copied)), "the backup", rows -> {});
+            out.finish();
+            return summary;
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    private static BackupHeader readHeader(DataInputStream in, Path file) throws IOException {
+    /**
+     * Reads and verifies a backup. The rows are valid only if this method returns.
+     *
+     * @param file the backup; {@code -} for standard input
+     * @throws IOException if the file is damaged or incomplete, or needs a later release
+     */
+    public static Summary read(Path file, Consumer<List<Store.Change>> rows) throws IOException {
+        boolean isPiped = file.toString().equals("-");
+        String name = isPiped ? "standard input" : file.toString();
+        try (InputStream compressed = isPiped ? System.in : Files.newInputStream(file);
+                InputStream content = new GZIPInputStream(compressed, BUFFER_BYTES)) {
+            return readContent(content, name, rows);
+        } catch (EOFException | ZipException | InvalidProtocolBufferException e) {
+            String reason = e instanceof EOFException ? "it ends early" : String.valueOf(e.getMessage());
+            throw new IOException(name + " is damaged or is not a backup (" + reason + "); use another backup", e);
+        }
+    }
+
+    private static Summary readContent(InputStream content, String name, Consumer<List<Store.Change>> rows)
+            throws IOException {
+        MessageDigest digest = newDigest();
+        DataInputStream in = new DataInputStream(new DigestInputStream(new BufferedInputStream(content), digest));
+        BackupHeader header = readHeader(in, name);
+        long count = readRows(in, rows);
+        byte[] checksum = digest.digest();
+        if (!Arrays.equals(checksum, in.readNBytes(checksum.length)) || in.read() >= 0) {
+            throw new ZipException("wrong checksum");
+        }
+        return new Summary(header, count, HexFormat.of().formatHex(checksum));
+    }
+
+    private static BackupHeader readHeader(DataInputStream in, String name) throws IOException {
         if (!Arrays.equals(MAGIC, in.readNBytes(MAGIC.length))) {
             throw new ZipException("unknown format");
         }
         BackupHeader header = BackupHeader.parseFrom(readPart(in));
         if (header.getClusterVersion() > ClusterVersions.LATEST) {
-            throw new IOException(file + " has version " + header.getClusterVersion()
+            throw new IOException(name + " has version " + header.getClusterVersion()
                     + ", but this release supports versions up to " + ClusterVersions.LATEST + "; use a later release");
         }
         return header;

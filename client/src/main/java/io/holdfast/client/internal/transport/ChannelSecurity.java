@@ -7,10 +7,10 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.holdfast.protocol.text.TextInput;
 import io.holdfast.tls.TlsContext;
 import io.holdfast.tls.TlsSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
@@ -82,9 +82,9 @@ public final class ChannelSecurity {
 
     private static String bearer(Path file) {
         try {
-            return bearer(Files.readString(file).strip());
+            return bearer(TextInput.read(file, TextInput.SECRET_BYTES).strip());
         } catch (IOException e) {
-            throw new IllegalArgumentException("The token in " + file + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("The token in " + file + " " + TextInput.problem(e) + ".", e);
         }
     }
 
