@@ -1,7 +1,8 @@
 # Configuration of a Holdfast cluster. All nodes read the same file; `holdfast node --node n1` selects the node.
 # This file describes a trial cluster of three nodes on one machine: `bin/holdfast up`.
 #
-# Write durations as 500ms, 10s, 10m or 1h, and sizes in bytes or as 64KiB, 64MiB or 1GiB.
+# Write durations as 500ms, 10s, 1m30s or 1h, and sizes in bytes or as 64KiB, 64MiB or 1GiB.
+# Values may contain ${NAME}, and paths ~ and $node: docs/operations/input.md. `holdfast config check` shows the result.
 # A key that is commented out shows its default.
 
 # Name of the cluster. Nodes of different clusters refuse each other.

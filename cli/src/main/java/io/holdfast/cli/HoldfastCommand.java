@@ -13,6 +13,7 @@ import io.holdfast.cli.cluster.StatusCommand;
 import io.holdfast.cli.cluster.UsageCommand;
 import io.holdfast.cli.common.CommandGroup;
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.node.ConfigCommand;
 import io.holdfast.cli.node.DownCommand;
 import io.holdfast.cli.node.NodeCommand;
 import io.holdfast.cli.node.PrepareCommand;
@@ -75,6 +76,7 @@ import picocli.CommandLine.Model.CommandSpec;
             UpCommand.class,
             DownCommand.class,
             NodeCommand.class,
+            ConfigCommand.class,
             PrepareCommand.class,
             StatusCommand.class,
             MemberCommand.class,
@@ -126,7 +128,16 @@ public final class HoldfastCommand extends CommandGroup {
                         ? configure(
                                 new CommandLine(CommandSpec.create().name("holdfast")).addSubcommand(new NodeCommand()))
                         : commandLine())
-                .execute(args);
+                .execute(withHelpOption(args));
+    }
+
+    /** Turns {@code help queue put} into {@code queue put --help}. Picocli's own command handles only one word. */
+    static String[] withHelpOption(String... args) {
+        if (args.length == 0 || !args[0].equals("help")) {
+            return args;
+        }
+        return Stream.concat(Stream.of(args).skip(1).takeWhile(word -> !word.startsWith("-")), Stream.of("--help"))
+                .toArray(String[]::new);
     }
 
     /** Returns the parser of all commands. */
@@ -147,7 +158,6 @@ public final class HoldfastCommand extends CommandGroup {
 
     private static Duration duration(String text) {
         return UnitParser.duration(text)
-                .orElseThrow(() -> new CommandLine.TypeConversionException(
-                        "'" + text + "' is not a duration; write a whole number and ms, s, m or h, for example 30s"));
+                .orElseThrow(() -> new CommandLine.TypeConversionException("'" + text + "' " + UnitParser.NO_DURATION));
     }
 }

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,13 +54,13 @@ class HoldfastCommandTest {
             bogus        | '''bogus'' is not a command; the commands are up, down'
             status --foo | '''--foo'' is not an option of ''holdfast status'''
             status n1    | '''holdfast status'' takes no further argument; remove ''n1'''
-            ls -e n1     | '''n1'' is not an address; write host:port'
+            ls -e n1     | '''n1'' has no port; write host:port'
             node         | Missing required option: '--node=NAME'
             snapshot     | Missing required parameter: 'NODE'
             inspect      | Missing required parameter: 'NAME'
             member       | name a command: list, add, remove, replace
             leader       | name a command: transfer
-            up --timeout=soon | Invalid value for option '--timeout': 'soon' is not an int
+            up --timeout=soon | Invalid value for option '--timeout': 'soon' is not a duration
             """)
     void badUsage_isOneLineAndAHint_andEndsWith2(String command, String message) {
         assertThat(execute(command.split(" "))).isEqualTo(ExitCode.UNUSABLE);
@@ -72,6 +73,9 @@ class HoldfastCommandTest {
                 "node -n n1",
                 "up",
                 "down",
+                "config check",
+                "up --timeout 30s",
+                "token add a --ttl 30d",
                 "status",
                 "member list",
                 "leader transfer",
@@ -132,6 +136,39 @@ class HoldfastCommandTest {
         Files.writeString(folder.resolve("n1.pid"), ProcessHandle.current().pid() + "\n");
 
         assertThat(execute("down", "--config", file.toString())).isZero();
+    }
+
+    @Test
+    void help_describesACommand_andNeverRunsIt() {
+        assertThat(HoldfastCommand.withHelpOption("help", "queue", "put", "--", "a"))
+                .containsExactly("queue", "put", "--help");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, 90", "1m30s, 90", "1ms, 1"})
+    void timeoutOfUp_hasAUnitOrIsSeconds(String text, int seconds) {
+        assertThat(HoldfastCommand.commandLine()
+                        .parseArgs("up", "--timeout", text)
+                        .subcommand()
+                        .matchedOptionValue("--timeout", 0))
+                .isEqualTo(seconds);
+    }
+
+    @Test
+    void configCheck_printsTheSettings_andReadsTheFilesOfANode() throws IOException {
+        Path file = Files.writeString(
+                config(1), "tls: {http: {certificate: $node.pem, key: k}}", StandardOpenOption.APPEND);
+        StringWriter out = new StringWriter();
+
+        assertThat(HoldfastCommand.commandLine()
+                        .setOut(new PrintWriter(out))
+                        .execute("config", "check", "-c", file.toString()))
+                .isZero();
+        assertThat(out.toString()).containsPattern("sessions.ttl +10s");
+        assertThat(execute("config", "check", "-c", file.toString(), "-n", "n1"))
+                .isEqualTo(ExitCode.UNUSABLE);
+        assertThat(errors.toString()).contains("tls.http", "n1.pem cannot be read");
+        assertThat(folder.resolve("n1")).doesNotExist();
     }
 
     private int execute(String... args) {

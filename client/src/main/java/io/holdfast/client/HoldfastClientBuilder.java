@@ -10,11 +10,11 @@ import io.holdfast.client.internal.transport.NodeAddress;
 import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.client.observe.CallObserver;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.text.Address;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -63,14 +63,11 @@ public final class HoldfastClientBuilder {
      * the addresses of the other nodes from the cluster.
      *
      * @param list the addresses as {@code host:port}, separated by commas. IPv6 addresses are in brackets, as in {@code
-     *     [::1]:4500}
+     *     [::1]:4500}. Semicolons and white space also separate, and a scheme such as {@code tcp://} is ignored
      * @throws IllegalArgumentException if an address is invalid, or there is none
      */
     public HoldfastClientBuilder addresses(String list) {
-        return addresses(Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(address -> !address.isEmpty())
-                .toList());
+        return addresses(Address.split(list));
     }
 
     /** Sets the client addresses like {@link #addresses(String)}, with one {@code host:port} per element. */
@@ -78,8 +75,8 @@ public final class HoldfastClientBuilder {
         if (list.isEmpty()) {
             throw noAddress();
         }
-        list.forEach(NodeAddress::parse);
-        this.addresses = List.copyOf(list);
+        this.addresses =
+                list.stream().map(each -> NodeAddress.parse(each).toString()).toList();
         return this;
     }
 

@@ -24,7 +24,7 @@ class HoldfastClientBuilderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    http://h:1      | The address 'http://h:1' is a URL or a path; write only the host and the port
+                    https://h:1     | The address 'https://h:1' is a URL or a path; write only the host and the port
                     h:1/path        | The address 'h:1/path' is a URL or a path
                     h:99999         | The address 'h:99999' has the port 99999; a port is 1 to 65535
                     h:0             | The address 'h:0' has the port 0; a port is 1 to 65535
@@ -62,6 +62,7 @@ class HoldfastClientBuilderTest {
             strings = {
                 "h:1",
                 "h:65535",
+                "tcp://h:1 http://h:2/",
                 "n1.example.com:4500",
                 "n1.example.com.:4500",
                 "10.0.0.1:4500",

@@ -47,8 +47,7 @@ public final class QuotaCommand extends CommandGroup {
             PrefixQuota.Builder quota = PrefixQuota.newBuilder().setPrefix(prefix);
             if (bytes != null) {
                 quota.setBytes(UnitParser.size(bytes)
-                        .orElseThrow(() ->
-                                usage("--bytes is '" + bytes + "'; write a whole number of bytes, KiB, MiB or GiB")));
+                        .orElseThrow(() -> usage("--bytes is '" + bytes + "', which " + UnitParser.NO_SIZE)));
             }
             if (objects != null) {
                 if (objects < 0) {

@@ -3,13 +3,13 @@ package io.holdfast.cli.common;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
+import io.holdfast.protocol.text.Address;
 import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -54,15 +54,21 @@ public abstract class ClusterSubcommand extends Subcommand {
         return config().map(file -> file.members().stream()
                         .map(member -> member.advertised().client())
                         .toList())
-                .orElseGet(() -> Arrays.stream(givenEndpoints().split(","))
-                        .map(this::endpoint)
-                        .toList());
+                .orElseGet(() -> parseEndpoints(givenEndpoints()));
+    }
+
+    private List<Endpoint> parseEndpoints(String list) {
+        List<String> addresses = Address.split(list);
+        if (addresses.isEmpty()) {
+            throw usage("'" + list + "' has no address; write host:port,host:port");
+        }
+        return addresses.stream().map(this::endpoint).toList();
     }
 
     /** Parses an address in an argument. */
     protected final Endpoint endpoint(String text) {
         try {
-            return Endpoint.parse(text.strip());
+            return Endpoint.parse(text);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }

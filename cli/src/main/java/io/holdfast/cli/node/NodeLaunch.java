@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.node;
 
+import io.holdfast.protocol.text.TextInput;
 import io.holdfast.server.config.MemberConfig;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +22,7 @@ public final class NodeLaunch {
     private static final String MAIN = "io.holdfast.cli.Main";
 
     private static final String CONF = "/io/holdfast/conf/";
+    private static final int OPTIONS_BYTES = 1 << 20;
 
     private final Path config;
     private final MemberConfig member;
@@ -131,7 +130,7 @@ public final class NodeLaunch {
             if (in == null) {
                 throw new IllegalStateException("not on the class path: " + CONF + name);
             }
-            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
+            return TextInput.decode(TextInput.bytes(in, OPTIONS_BYTES))
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))

@@ -14,14 +14,17 @@ import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.Ports;
+import io.holdfast.server.config.UnitParser;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.CommandFailedException;
 import io.holdfast.server.remote.MemberView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,9 +49,10 @@ public final class UpCommand extends Subcommand {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "DURATION",
+            converter = Seconds.class,
             defaultValue = "60",
-            description = "Maximum time to wait for the cluster. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum time to wait for the cluster; seconds if it has no unit. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds;
 
     @Override
@@ -182,5 +186,20 @@ public final class UpCommand extends Subcommand {
                 table + "\nThe cluster '" + config.cluster() + "' is up; " + leader + " leads.\nClients connect to "
                         + String.join(",", endpoints),
                 Map.of("cluster", config.cluster(), "leader", leader, "endpoints", endpoints));
+    }
+
+    /** Reads a duration or a number of seconds, and rounds it up to seconds. */
+    static final class Seconds implements CommandLine.ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (text.matches("[-+]?\\d+")) {
+                return Integer.valueOf(text);
+            }
+            Duration time = UnitParser.duration(text)
+                    .orElseThrow(
+                            () -> new CommandLine.TypeConversionException("'" + text + "' " + UnitParser.NO_DURATION));
+            return (int) Math.min(
+                    Integer.MAX_VALUE, time.plusSeconds(1).minusNanos(1).toSeconds());
+        }
     }
 }

@@ -66,13 +66,7 @@ public final class ConfigReader {
      *     accept connections from other machines and the file does not allow it
      */
     public static NodeConfig read(Path file, String node) {
-        Section root = Section.of(YamlFile.read(file), KEYS);
-        ClusterConfig config = cluster(file, root);
-        MemberConfig self = config.requireMember(node);
-        if (!config.insecure()) {
-            Section nodes = Section.of(root.mapping("nodes"), names(config));
-            requireLoopback(nodes.section(node, MemberReader.KEYS), self, config.security());
-        }
+        ClusterConfig config = check(file, System.getenv(), Optional.of(node)).config();
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
         return config.forNode(node);
     }
@@ -83,18 +77,46 @@ public final class ConfigReader {
      * @throws ConfigException if the file cannot be read or is wrong
      */
     public static ClusterConfig read(Path file) {
-        return cluster(file, Section.of(YamlFile.read(file), KEYS));
+        return check(file, System.getenv(), Optional.empty()).config();
     }
 
-    private static ClusterConfig cluster(Path file, Section root) {
+    /**
+     * Valid configuration.
+     *
+     * @param settings the effective values with the defaults, sorted by keys such as {@code sessions.ttl}
+     */
+    public record Checked(ClusterConfig config, Map<String, String> settings) {}
+
+    /**
+     * Reads the file in an environment.
+     *
+     * @param node the node whose addresses are resolved and checked too
+     * @throws ConfigException for the first error
+     */
+    public static Checked check(Path file, Map<String, String> environment, Optional<String> node) {
+        return check(YamlFile.read(file), new ConfigSource(file, environment), node);
+    }
+
+    private static Checked check(Yaml.Mapping document, ConfigSource source, Optional<String> node) {
+        Section root = Section.of(document, KEYS, source);
+        ClusterConfig config = cluster(source, root);
+        source.requireAllUsed();
+        node.map(config::requireMember).filter(self -> !config.insecure()).ifPresent(self -> {
+            Section nodes = root.section("nodes", names(config));
+            requireLoopback(nodes.section(self.name(), MemberReader.KEYS), self, config.security());
+        });
+        return new Checked(config, source.settings);
+    }
+
+    private static ClusterConfig cluster(ConfigSource source, Section root) {
         String cluster = root.text("cluster");
         if (!cluster.matches(MemberReader.NAME)) {
             throw root.error("cluster", "'" + cluster + "' is not a valid name; " + MemberReader.NAME_RULE);
         }
-        List<MemberConfig> members = MemberReader.read(root.mapping("nodes"));
+        List<MemberConfig> members = MemberReader.read(root);
         Section metrics = root.section("metrics", List.of("queues"));
         return new ClusterConfig(
-                file,
+                source.file,
                 cluster,
                 members,
                 root.flag("insecure", false),
@@ -107,7 +129,7 @@ public final class ConfigReader {
                 metrics.has("queues") ? Optional.of(metrics.text("queues")) : Optional.empty(),
                 SecurityConfig.read(root, root.section("limits", LIMITS)),
                 LoggingConfig.read(root),
-                warnings(file, members.size()));
+                warnings(source, members.size()));
     }
 
     private static NodeConfig.Sessions sessions(Section section) {
@@ -190,10 +212,10 @@ public final class ConfigReader {
         return new NodeConfig.Disk(low, critical);
     }
 
-    private static List<String> warnings(Path file, int members) {
-        List<String> warnings = new ArrayList<>();
+    private static List<String> warnings(ConfigSource source, int members) {
+        List<String> warnings = new ArrayList<>(source.warnings);
         if (members % 2 == 0) {
-            warnings.add(file + ": nodes: " + members + " nodes tolerate the failure of no more nodes than "
+            warnings.add(source.file + ": nodes: " + members + " nodes tolerate the failure of no more nodes than "
                     + (members - 1) + " do; use an odd number");
         }
         return warnings;

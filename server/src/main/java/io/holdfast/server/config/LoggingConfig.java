@@ -28,8 +28,7 @@ public record LoggingConfig(boolean isJson, Map<String, String> levels) {
                 : List.of();
         Section levels = logging.section("levels", loggers);
         return new LoggingConfig(
-                logging.has("format")
-                        && logging.choice("format", List.of("text", "json")).equals("json"),
+                logging.choice("format", List.of("text", "json")).equals("json"),
                 loggers.stream().collect(Collectors.toMap(logger -> logger, logger -> levels.choice(logger, LEVELS))));
     }
 }

@@ -33,26 +33,28 @@ final class MemberReader {
         this.names = names;
     }
 
-    static List<MemberConfig> read(Yaml.Mapping nodes) {
+    static List<MemberConfig> read(Section root) {
+        Yaml.Mapping nodes = root.mapping("nodes");
         int count = nodes.entries().size();
         if (count == 0 || count > MAX_NODES) {
             throw nodes.location().error("has " + count + " nodes; a cluster has 1 to " + MAX_NODES);
         }
         MemberReader reader = new MemberReader(List.copyOf(nodes.entries().keySet()));
-        nodes.entries().forEach(reader::read);
+        Section all = root.section("nodes", reader.names);
+        reader.names.forEach(name -> reader.read(name, all));
         return reader.members;
     }
 
-    private void read(String name, Yaml value) {
+    private void read(String name, Section nodes) {
         if (!name.matches(NAME)) {
-            throw value.location().error("'" + name + "' is not a valid name for a node; " + NAME_RULE);
+            throw nodes.error(name, "'" + name + "' is not a valid name for a node; " + NAME_RULE);
         }
-        Section section = Section.of(Section.mappingOf(value), KEYS);
+        Section section = nodes.section(name, KEYS);
         for (String key : ENDPOINTS) {
             Endpoint endpoint = advertised(section, key);
             claim(section, key, normal(endpoint), name, endpoint.toString());
         }
-        Path data = data(value.location().file(), section);
+        Path data = section.path("data", name);
         // Nodes on different machines may use the same path.
         List<String> hosts = ENDPOINTS.stream()
                 .map(key -> normal(advertised(section, key)).replaceFirst(":\\d+$", ""))
@@ -111,18 +113,5 @@ final class MemberReader {
     private static String normal(Endpoint endpoint) {
         String host = endpoint.host().equals("localhost") ? "127.0.0.1" : endpoint.host();
         return new Endpoint(host, endpoint.port()).toString();
-    }
-
-    /**
-     * Returns the data folder. A relative path is relative to the folder of the configuration file, not to the working
-     * directory. Otherwise, a node that is started from another directory would begin with an empty folder.
-     */
-    private static Path data(Path file, Section section) {
-        String text = section.text("data");
-        if (text.isBlank()) {
-            throw section.error("data", "is empty; write the data folder of the node, for example ../data/n1");
-        }
-        Path folder = file.toAbsolutePath().getParent();
-        return (folder == null ? Path.of(text) : folder.resolve(text)).normalize();
     }
 }

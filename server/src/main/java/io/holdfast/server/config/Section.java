@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Group of keys in the configuration, with typed values.
@@ -14,28 +16,33 @@ import java.util.Map;
  */
 final class Section {
     private final Yaml.Mapping mapping;
+    private final ConfigSource source;
 
-    private Section(Yaml.Mapping mapping) {
+    private Section(Yaml.Mapping mapping, ConfigSource source) {
         this.mapping = mapping;
+        this.source = source;
     }
 
-    static Section of(Yaml.Mapping mapping, List<String> known) {
+    static Section of(Yaml.Mapping mapping, List<String> known, ConfigSource source) {
         for (Map.Entry<String, Yaml> entry : mapping.entries().entrySet()) {
             if (!known.contains(entry.getKey())) {
                 throw entry.getValue().location().error("unknown key; the known keys are " + String.join(", ", known));
             }
         }
-        return new Section(mapping);
+        return new Section(source.override(mapping, known), source);
     }
 
     /** Returns the group under {@code key}. A missing group is empty, so all its values are defaults. */
     Section section(String key, List<String> known) {
         Yaml value = mapping.entries().get(key);
         if (value == null || value instanceof Yaml.Nothing) {
-            return new Section(new Yaml.Mapping(
-                    mapping.location().at(key, mapping.location().line()), Map.of()));
+            return of(
+                    new Yaml.Mapping(
+                            mapping.location().at(key, mapping.location().line()), Map.of()),
+                    known,
+                    source);
         }
-        return of(mappingOf(value), known);
+        return of(mappingOf(value), known, source);
     }
 
     /** Returns the keys and values under {@code key}, which must exist. */
@@ -43,7 +50,7 @@ final class Section {
         return mappingOf(required(key));
     }
 
-    static Yaml.Mapping mappingOf(Yaml value) {
+    private static Yaml.Mapping mappingOf(Yaml value) {
         if (value instanceof Yaml.Mapping group) {
             return group;
         }
@@ -59,86 +66,115 @@ final class Section {
     }
 
     String text(String key) {
-        return scalar(required(key));
+        return noted(key, parsed(key, source.variables::expand));
     }
 
-    /** Returns a path. A relative path starts at the folder of the configuration file. */
-    Path path(String key) {
-        if (text(key).isBlank()) {
-            throw error(key, "is empty; write a path");
-        }
-        return mapping.location()
-                .file()
-                .toAbsolutePath()
-                .resolveSibling(text(key))
-                .normalize();
+    /** Records the effective value of a key, and returns it. */
+    private <T> T noted(String key, T value) {
+        source.settings.put(mapping.location().at(key, 0).key(), String.valueOf(value));
+        return value;
     }
 
-    Endpoint endpoint(String key) {
-        Yaml value = required(key);
+    private <T> T parsed(String key, Function<String, T> parser) {
         try {
-            return Endpoint.parse(scalar(value));
+            return parser.apply(scalar(required(key)));
         } catch (IllegalArgumentException e) {
-            throw value.location().error(String.valueOf(e.getMessage()));
+            throw error(key, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns a path that all nodes share, so {@code $node} stays in it. */
+    Path path(String key) {
+        return path(key, "$node");
+    }
+
+    /**
+     * Returns a path of one node. A relative path starts at the folder of the configuration file. Otherwise, a node
+     * that is started from another directory would begin with an empty data folder.
+     */
+    Path path(String key, String node) {
+        return noted(key, parsed(key, text -> {
+            // Earlier releases expanded nothing, and a node must find the data that they have written.
+            if (isLiteral(text, node)) {
+                source.warnings.add(String.valueOf(error(
+                                key,
+                                "'" + text
+                                        + "' is not expanded, because it exists under this very name; stop the node, and move "
+                                        + resolved(text))
+                        .getMessage()));
+                return resolved(text);
+            }
+            String path = source.variables.expandPath(text).replace("$node", node);
+            if (path.isBlank()) {
+                throw error(key, "is empty; write a path");
+            }
+            return resolved(path);
+        }));
+    }
+
+    private boolean isLiteral(String text, String node) {
+        String fixed = node.equals("$node") ? text.replaceFirst("[^/]*\\$node.*", "") : text;
+        return fixed.matches("~.*|.*(\\$[{(A-Za-z_]|%\\w+%).*")
+                && Files.exists(source.file.toAbsolutePath().resolveSibling(fixed));
+    }
+
+    private Path resolved(String path) {
+        return source.file.toAbsolutePath().resolveSibling(path).normalize();
+    }
+
+    /** Returns an address. Without a host, it stands for all addresses of the machine, as in Go. */
+    Endpoint endpoint(String key) {
+        return noted(
+                key,
+                parsed(
+                        key,
+                        text -> Endpoint.parse(source.variables.expand(text).replaceFirst("^:(?=\\d+$)", "0.0.0.0:"))));
     }
 
     boolean flag(String key, boolean byDefault) {
-        Yaml value = mapping.entries().get(key);
-        if (value == null) {
-            return byDefault;
+        if (!has(key)) {
+            return noted(key, byDefault);
         }
-        return switch (scalar(value).toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw value.location().error(value.described() + " is not a flag; write true or false");
+        return switch (text(key).strip().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "1" -> noted(key, true);
+            case "false", "no", "off", "0" -> noted(key, false);
+            default -> throw error(key, described(key) + " is not a flag; write true or false");
         };
     }
 
     Duration duration(String key, String byDefault, String least, String most) {
-        Yaml value = mapping.entries().get(key);
-        Duration duration = UnitParser.duration(value == null ? byDefault : scalar(value))
-                .orElseThrow(() -> error(
-                        key,
-                        described(key) + " is not a duration; write a whole number and ms, s, m or h, for example "
-                                + byDefault));
+        Duration duration = UnitParser.duration(has(key) ? text(key) : byDefault)
+                .orElseThrow(() -> error(key, described(key) + " " + UnitParser.NO_DURATION));
         if (duration.compareTo(UnitParser.duration(least).orElseThrow()) < 0
                 || duration.compareTo(UnitParser.duration(most).orElseThrow()) > 0) {
             throw outOfRange(key, least, most);
         }
+        noted(key, UnitParser.format(duration));
         return duration;
     }
 
     /** Returns a size in bytes. */
     long size(String key, String byDefault, String least, String most) {
-        Yaml value = mapping.entries().get(key);
-        long size = UnitParser.size(value == null ? byDefault : scalar(value))
-                .orElseThrow(() -> error(
-                        key,
-                        described(key) + " is not a size; write bytes, or a whole number and KiB, MiB or GiB, for"
-                                + " example "
-                                + byDefault));
+        long size = UnitParser.size(has(key) ? text(key) : byDefault)
+                .orElseThrow(() -> error(key, described(key) + " " + UnitParser.NO_SIZE));
         if (size < UnitParser.size(least).orElseThrow()
                 || size > UnitParser.size(most).orElseThrow()) {
             throw outOfRange(key, least, most);
         }
+        noted(key, UnitParser.format(size));
         return size;
     }
 
     int count(String key, int byDefault, int least, int most) {
-        Yaml value = mapping.entries().get(key);
-        if (value == null) {
-            return byDefault;
+        if (!has(key)) {
+            return noted(key, byDefault);
         }
-        String text = scalar(value);
-        if (!text.matches("-?\\d{1,18}")) {
-            throw error(key, described(key) + " is not a whole number");
-        }
-        long number = Long.parseLong(text);
+        long number = UnitParser.count(text(key))
+                .orElseThrow(() -> error(key, described(key) + " is not a whole number; write only digits"));
         if (number < least || number > most) {
             throw outOfRange(key, Integer.toString(least), Integer.toString(most));
         }
-        return (int) number;
+        return noted(key, (int) number);
     }
 
     private ConfigException outOfRange(String key, String least, String most) {
@@ -146,12 +182,12 @@ final class Section {
     }
 
     private String described(String key) {
-        return required(key).described();
+        return "'" + text(key) + "'";
     }
 
-    /** Returns the value in lower case. It must be one of the choices. */
+    /** Returns the value in lower case. It must be one of the choices; the first is the default. */
     String choice(String key, List<String> choices) {
-        String value = text(key).toLowerCase(Locale.ROOT);
+        String value = noted(key, has(key) ? text(key).strip().toLowerCase(Locale.ROOT) : choices.get(0));
         if (!choices.contains(value)) {
             throw error(key, described(key) + " is not known; write one of " + String.join(", ", choices));
         }

@@ -1,57 +1,145 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses durations and sizes: {@code 500ms}, {@code 10s}, {@code 64MiB}, {@code 1048576}. */
+/** Parses and formats numbers, durations and sizes, as Go, Kubernetes and people write them. */
 public final class UnitParser {
-    /** Pattern of a duration. Nine digits are enough for all limits, and no product with a unit overflows. */
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
+    /** End of the message about a text that is not a duration. */
+    public static final String NO_DURATION =
+            "is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s";
 
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,12})(?:\\s*(KiB|MiB|GiB))?");
+    /** End of the message about a text that is not a size. */
+    public static final String NO_SIZE =
+            "is not a size; write bytes, or a unit as in 1.5MiB (powers of 1024) or 64MB (of 1000)";
+
+    private static final int MAX_CHARACTERS = 100;
+
+    /** Longest duration. Its milliseconds fit a long. */
+    private static final BigDecimal MAX_NANOS = BigDecimal.TEN.pow(24);
+
+    /** Pattern of a number. Helm renders a million as 1e+06. */
+    private static final String NUMBER = "((?:\\d+(?:_\\d+)*(?:\\.\\d+)?|\\.\\d+)(?:[eE]\\+?\\d{1,2})?)";
+
+    private static final Pattern PART = Pattern.compile("\\G" + NUMBER + "\\h*(\\p{L}+)\\h*");
+
+    /** Pattern of a size. A lone m, g or t is ambiguous: 64m is 64 MiB for the JVM, and 0.064 for Kubernetes. */
+    private static final Pattern SIZE =
+            Pattern.compile(NUMBER + "\\h*(?:([kKMGT]|(?i:[kmgt](?:ib?|b)))|(?i:b|bytes?))?");
+
+    /** Units by the pattern of their names. A capital M may mean months. */
+    private static final Map<String, ChronoUnit> UNITS = Map.of(
+            "(?i)ns",
+            ChronoUnit.NANOS,
+            "(?i)[uµμ]s",
+            ChronoUnit.MICROS,
+            "(?i)ms|msecs?|millis|milliseconds?",
+            ChronoUnit.MILLIS,
+            "(?i)s|secs?|seconds?",
+            ChronoUnit.SECONDS,
+            "m|(?i:mins?|minutes?)",
+            ChronoUnit.MINUTES,
+            "(?i)h|hrs?|hours?",
+            ChronoUnit.HOURS,
+            "(?i)d|days?",
+            ChronoUnit.DAYS,
+            "(?i)w|weeks?",
+            ChronoUnit.WEEKS);
 
     private UnitParser() {}
 
-    /** Returns a duration; empty if the text is not a duration. */
+    /** Returns a duration, which is not negative; empty if the text is not a duration. */
     public static Optional<Duration> duration(String text) {
-        Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches()) {
+        String parts = text.strip();
+        if (parts.matches("P(\\d+[DW])?(T[\\d.HMS]+)?")) { // ISO 8601
+            parts = parts.replaceAll("[PT]", "").toLowerCase(Locale.ROOT);
+        }
+        if (parts.isEmpty() || parts.length() > MAX_CHARACTERS) {
             return Optional.empty();
         }
-        long number = Long.parseLong(matcher.group(1));
-        return Optional.of(
-                switch (matcher.group(2)) {
-                    case "ms" -> Duration.ofMillis(number);
-                    case "s" -> Duration.ofSeconds(number);
-                    case "m" -> Duration.ofMinutes(number);
-                    default -> Duration.ofHours(number);
-                });
+        return (parts.equals("0") ? Optional.of(BigDecimal.ZERO) : nanos(parts))
+                .filter(nanos -> isWhole(nanos) && nanos.compareTo(MAX_NANOS) <= 0)
+                .map(nanos -> nanos.divideAndRemainder(BigDecimal.TEN.pow(9)))
+                .map(split -> Duration.ofSeconds(split[0].longValue(), split[1].longValue()));
     }
 
-    /** Returns a size in bytes; empty if the text is not a size. */
+    private static Optional<BigDecimal> nanos(String parts) {
+        BigDecimal sum = BigDecimal.ZERO;
+        Matcher part = PART.matcher(parts);
+        for (int end = 0; end < parts.length(); end = part.end()) {
+            String name = part.find() ? part.group(2) : "";
+            Optional<Duration> unit = UNITS.entrySet().stream()
+                    .filter(each -> name.matches(each.getKey()))
+                    .map(each -> each.getValue().getDuration())
+                    .findAny();
+            if (unit.isEmpty()) {
+                return Optional.empty();
+            }
+            sum = sum.add(
+                    number(part.group(1)).multiply(BigDecimal.valueOf(unit.get().toNanos())));
+        }
+        return Optional.of(sum);
+    }
+
+    /** Returns a size, rounded up to bytes, and at most the largest long; empty if the text is not a size. */
     public static Optional<Long> size(String text) {
-        Matcher matcher = SIZE.matcher(text);
-        if (!matcher.matches()) {
+        Matcher size = SIZE.matcher(text.strip());
+        if (text.length() > MAX_CHARACTERS || !size.matches()) {
             return Optional.empty();
         }
-        long number = Long.parseLong(matcher.group(1));
-        String unit = matcher.group(2);
-        if (unit == null) {
-            return Optional.of(number);
+        if (size.group(2) == null) {
+            return count(size.group(1));
         }
-        return Optional.of(
-                switch (unit) {
-                    case "KiB" -> Math.multiplyExact(number, 1L << 10);
-                    case "MiB" -> Math.multiplyExact(number, 1L << 20);
-                    default -> saturatedShift(number);
-                });
+        String unit = size.group(2).toLowerCase(Locale.ROOT);
+        BigDecimal factor =
+                BigDecimal.valueOf(unit.contains("i") ? 1024 : 1000).pow("kmgt".indexOf(unit.charAt(0)) + 1);
+        return Optional.of(saturated(number(size.group(1)).multiply(factor)));
     }
 
-    /** Shifts the number, and returns the maximum instead of an overflow: the range check refuses both. */
-    private static long saturatedShift(long number) {
-        return number > Long.MAX_VALUE >> 30 ? Long.MAX_VALUE : number << 30;
+    /** Returns a whole number; empty if the text is none, or if its point may separate thousands, as in 20.000. */
+    static Optional<Long> count(String text) {
+        return Optional.of(text.strip())
+                .filter(digits -> digits.length() <= MAX_CHARACTERS
+                        && digits.matches("[-+]?" + NUMBER)
+                        && !digits.endsWith(".000"))
+                .map(UnitParser::number)
+                .filter(UnitParser::isWhole)
+                .map(UnitParser::saturated);
+    }
+
+    /** Returns a duration as Go writes it, without parts that are zero. */
+    static String format(Duration duration) {
+        return duration.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a size in the largest unit that divides it. */
+    static String format(long bytes) {
+        int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, 3);
+        return (bytes >> (10 * unit)) + List.of("", "KiB", "MiB", "GiB").get(unit);
+    }
+
+    private static BigDecimal number(String digits) {
+        return new BigDecimal(digits.replace("_", ""));
+    }
+
+    private static boolean isWhole(BigDecimal number) {
+        return number.stripTrailingZeros().scale() <= 0;
+    }
+
+    private static long saturated(BigDecimal number) {
+        BigDecimal most = BigDecimal.valueOf(Long.MAX_VALUE);
+        return number.setScale(0, RoundingMode.CEILING)
+                .min(most)
+                .max(most.negate())
+                .longValueExact();
     }
 }

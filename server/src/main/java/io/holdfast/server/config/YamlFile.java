@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import io.holdfast.protocol.text.TextInput;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -20,18 +23,34 @@ final class YamlFile {
     /** Pattern of a location in a message of SnakeYAML. The last one in a message is the location of the error. */
     private static final Pattern LINE = Pattern.compile("in '[^']*', line (\\d{1,9}), column");
 
-    private final Path file;
+    private static final int MAX_BYTES = 3 << 20;
+
+    /** Pattern of a variable. Its braces would end a group that is written on one line, so the parser gets a mask. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^{}'\"\\\\\\r\\n]*}");
+
+    /** Pattern of a mask: hexadecimal digits between two characters for private use. */
+    private static final Pattern MASK = Pattern.compile("\\uE000((?:\\p{XDigit}{2})++)\\uE001");
+
+    private final SourceLocation whole;
     private final YAMLParser parser;
 
-    private YamlFile(Path file, YAMLParser parser) {
-        this.file = file;
+    private YamlFile(SourceLocation whole, YAMLParser parser) {
+        this.whole = whole;
         this.parser = parser;
     }
 
     static Yaml.Mapping read(Path file) {
         SourceLocation whole = new SourceLocation(file, 0, "");
-        try (YAMLParser parser = new YAMLFactory().createParser(text(whole))) {
-            return new YamlFile(file, parser).document();
+        return parse(whole, text(whole));
+    }
+
+    static Yaml.Mapping parse(SourceLocation whole, String text) {
+        Path file = whole.file();
+        String masked = VARIABLE.matcher(text)
+                .replaceAll(found ->
+                        "\uE000" + HexFormat.of().formatHex(found.group().getBytes(UTF_8)) + "\uE001");
+        try (YAMLParser parser = new YAMLFactory().createParser(masked)) {
+            return new YamlFile(whole, parser).document();
         } catch (JsonProcessingException e) {
             String problem = String.valueOf(e.getOriginalMessage());
             throw new SourceLocation(file, lineIn(problem), "").error("this is not YAML: " + onOneLine(problem));
@@ -40,7 +59,13 @@ final class YamlFile {
         }
     }
 
-    private static String text(SourceLocation whole) throws IOException {
+    private static String unmasked(String text) {
+        return MASK.matcher(text)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(new String(HexFormat.of().parseHex(found.group(1)), UTF_8)));
+    }
+
+    private static String text(SourceLocation whole) {
         if (!Files.exists(whole.file())) {
             throw whole.error("there is no such file; use --config FILE to name the configuration");
         }
@@ -51,14 +76,13 @@ final class YamlFile {
             throw whole.error("may not be read by this user; check its permissions");
         }
         try {
-            return Files.readString(whole.file());
-        } catch (CharacterCodingException e) {
-            throw new ConfigException(whole.file() + ": is not UTF-8 text; save it as UTF-8", e);
+            return TextInput.read(whole.file(), MAX_BYTES);
+        } catch (IOException e) {
+            throw new ConfigException(whole.file() + ": " + TextInput.problem(e), e);
         }
     }
 
     private Yaml.Mapping document() throws IOException {
-        SourceLocation whole = new SourceLocation(file, 0, "");
         if (parser.nextToken() == null) {
             throw whole.error("the file is empty; conf/holdfast.yaml is an example");
         }
@@ -66,7 +90,7 @@ final class YamlFile {
             throw whole.error("must have keys and values at the top level, as conf/holdfast.yaml does");
         }
         if (parser.nextToken() != null) {
-            throw new SourceLocation(file, line(), "")
+            throw new SourceLocation(whole.file(), line(), "")
                     .error("a second YAML document begins here; there may be only" + " one");
         }
         return mapping;
@@ -83,14 +107,14 @@ final class YamlFile {
                 yield new Yaml.Sequence(location);
             }
             case VALUE_NULL -> new Yaml.Nothing(location);
-            default -> new Yaml.Scalar(location, parser.getText());
+            default -> new Yaml.Scalar(location, unmasked(parser.getText()));
         };
     }
 
     private Yaml.Mapping mapping(SourceLocation location) throws IOException {
         Map<String, Yaml> entries = new LinkedHashMap<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            String key = parser.currentName();
+            String key = unmasked(parser.currentName());
             SourceLocation there = location.at(key, line());
             parser.nextToken();
             Yaml earlier = entries.put(key, value(there));

@@ -56,28 +56,28 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
             n1:                 ~ n1: 127.0.0.1:4501\\n  n4: ~ FILE:3: nodes.n1: must be a group of keys, but is '127.0.0.1:4501'
             client:             ~ klient:               ~ FILE:3: nodes.n1.klient: unknown key; the known keys are client, raft, http, data, routes
             client: 127.0.0.1:4501, ~                   ~ FILE:3: nodes.n1: the key 'client' is missing
-            127.0.0.1:4501      ~ 127.0.0.1             ~ FILE:3: nodes.n1.client: '127.0.0.1' is not an address; write host:port, for example 127.0.0.1:4501
-            127.0.0.1:4501      ~ 4501                  ~ FILE:3: nodes.n1.client: '4501' is not an address; write host:port, for example 127.0.0.1:4501
-            127.0.0.1:4501      ~ ':4501'               ~ FILE:3: nodes.n1.client: ':4501' is not an address; write host:port, for example 127.0.0.1:4501
-            127.0.0.1:4501      ~ 127.0.0.1:http        ~ FILE:3: nodes.n1.client: '127.0.0.1:http' is not an address; write host:port, for example 127.0.0.1:4501
-            127.0.0.1:4501      ~ my_node:4501          ~ FILE:3: nodes.n1.client: 'my_node:4501' has an underscore, which is not allowed in host names; use another name, or the IP address
-            127.0.0.1:4501      ~ 127.0.0.1:0           ~ FILE:3: nodes.n1.client: the port of '127.0.0.1:0' is out of range; use 1 to 65535
-            127.0.0.1:4501      ~ 127.0.0.1:65536       ~ FILE:3: nodes.n1.client: the port of '127.0.0.1:65536' is out of range; use 1 to 65535
+            127.0.0.1:4501      ~ 127.0.0.1             ~ FILE:3: nodes.n1.client: '127.0.0.1' has no port; write host:port, for example 127.0.0.1:4501
+            127.0.0.1:4501      ~ 4501                  ~ FILE:3: nodes.n1.client: '4501' has no port; write host:port, for example 127.0.0.1:4501
+            127.0.0.1:4501      ~ ':4501'               ~ FILE:3: nodes.n1.client: '0.0.0.0:4501' is not an address that others can connect to; write {listen: '0.0.0.0:4501', advertise: HOST:PORT}
+            127.0.0.1:4501      ~ 127.0.0.1:http        ~ FILE:3: nodes.n1.client: '127.0.0.1:http' has no port number after its last colon; write host:port, for example 127.0.0.1:4501
+            127.0.0.1:4501      ~ my_node:4501          ~ FILE:3: nodes.n1.client: 'my_node:4501' has no valid host name; one consists of letters, digits, '-' and '.'
+            127.0.0.1:4501      ~ 127.0.0.1:0           ~ FILE:3: nodes.n1.client: '127.0.0.1:0' has the port 0; a port is 1 to 65535
+            127.0.0.1:4501      ~ 127.0.0.1:65536       ~ FILE:3: nodes.n1.client: '127.0.0.1:65536' has the port 65536; a port is 1 to 65535
             127.0.0.1:4501      ~ 0.0.0.0:4501          ~ FILE:3: nodes.n1.client: '0.0.0.0:4501' is not an address that others can connect to; write {listen: '0.0.0.0:4501', advertise: HOST:PORT}
             127.0.0.1:4501      ~ 127.0.0.1:4703        ~ FILE:5: nodes.n3.http: 127.0.0.1:4703 is already used by nodes.n1.client; each needs its own
             127.0.0.1:4501      ~ localhost:4601        ~ FILE:3: nodes.n1.raft: 127.0.0.1:4601 is already used by nodes.n1.client; each needs its own
             ../data/n2          ~ ../x/../data/n1       ~ FILE:4: nodes.n2.data: FOLDER_PARENT/data/n1 is already used by nodes.n1.data; each needs its own
-            ../data/n1          ~ ''                    ~ FILE:3: nodes.n1.data: is empty; write the data folder of the node, for example ../data/n1
+            ../data/n1          ~ ''                    ~ FILE:3: nodes.n1.data: is empty; write a path
             127.0.0.1:4501      ~ 192.0.2.1:4501        ~ FILE:3: nodes.n1.client: 192.0.2.1:4501 accepts connections from other machines, and has no TLS; configure tls.client (see 'holdfast tls init'), use a loopback address, or write 'insecure: true' if you trust the network
             127.0.0.1:4701      ~ 192.0.2.1:4701        ~ FILE:3: nodes.n1.http: 192.0.2.1:4701 accepts connections from other machines, and has no TLS; configure tls.http (see 'holdfast tls init'), use a loopback address, or write 'insecure: true' if you trust the network
             127.0.0.1:4601      ~ no.such.host.invalid:1 ~ FILE:3: nodes.n1.raft: the host 'no.such.host.invalid' cannot be resolved to an address
-                                ~ insecure: yes         ~ FILE:6: insecure: 'yes' is not a flag; write true or false
+                                ~ insecure: yep         ~ FILE:6: insecure: 'yep' is not a flag; write true or false
 
                                 ~ sessions: 10s         ~ FILE:6: sessions: must be a group of keys, but is '10s'
                                 ~ sessions: {tll: 10s}  ~ FILE:6: sessions.tll: unknown key; the known keys are ttl, min-ttl, max-ttl, grace
-                                ~ sessions:\\n  ttl: 10  ~ FILE:7: sessions.ttl: '10' is not a duration; write a whole number and ms, s, m or h, for example 10s
-                                ~ sessions: {ttl: -1s}  ~ FILE:6: sessions.ttl: '-1s' is not a duration; write a whole number and ms, s, m or h, for example 10s
-                                ~ sessions: {ttl: 999999999999999h} ~ FILE:6: sessions.ttl: '999999999999999h' is not a duration; write a whole number and ms, s, m or h, for example 10s
+                                ~ sessions:\\n  ttl: 10  ~ FILE:7: sessions.ttl: '10' is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s
+                                ~ sessions: {ttl: -1s}  ~ FILE:6: sessions.ttl: '-1s' is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s
+                                ~ sessions: {ttl: 999999999999999h} ~ FILE:6: sessions.ttl: '999999999999999h' is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s
                                 ~ sessions: {ttl: 25h}  ~ FILE:6: sessions.ttl: '25h' is out of range; use 1s to 24h
                                 ~ sessions: {ttl: 6m}   ~ FILE:6: sessions.ttl: is not between min-ttl and max-ttl; change one of the three
                                 ~ sessions: {max-ttl: 9s} ~ FILE:6: sessions.ttl: is not between min-ttl and max-ttl; change one of the three
@@ -85,9 +85,9 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
                                 ~ sessions: {grace: 10s} ~ FILE:6: sessions.grace: is not less than ttl; a session must end sooner if its connection is closed
                                 ~ limits: {value-bytes: 0} ~ FILE:6: limits.value-bytes: '0' is out of range; use 1 to 1048576
                                 ~ limits: {value-bytes: 2MiB} ~ FILE:6: limits.value-bytes: '2MiB' is out of range; use 1 to 1048576
-                                ~ limits: {value-bytes: 1MB} ~ FILE:6: limits.value-bytes: '1MB' is not a size; write bytes, or a whole number and KiB, MiB or GiB, for example 1MiB
+                                ~ limits: {value-bytes: 1m} ~ FILE:6: limits.value-bytes: '1m' is not a size; write bytes, or a unit as in 1.5MiB (powers of 1024) or 64MB (of 1000)
                                 ~ limits: {queued-bytes: 999999999999GiB} ~ FILE:6: limits.queued-bytes: '999999999999GiB' is out of range; use 8MiB to 4GiB
-                                ~ limits: {in-flight: many} ~ FILE:6: limits.in-flight: 'many' is not a whole number
+                                ~ limits: {in-flight: many} ~ FILE:6: limits.in-flight: 'many' is not a whole number; write only digits
                                 ~ limits: {in-flight: 8193} ~ FILE:6: limits.in-flight: '8193' is out of range; use 1 to 8192
                                 ~ limits: {sessions: 0} ~ FILE:6: limits.sessions: '0' is out of range; use 1 to 1000000
                                 ~ limits: {sessions: 9, connections: 8} ~ FILE:6: limits.connections: is less than sessions, but each session has a connection; raise connections, or lower sessions

@@ -252,5 +252,6 @@ final class Scenario {
         commands.run("restore {folder}/backup -c {folder}/restored.yaml");
         commands.run("recover --node n1 --force-new-cluster");
         commands.run("completion");
+        commands.run("config check");
     }
 }
