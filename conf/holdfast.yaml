@@ -26,7 +26,8 @@ nodes:
 
 # TLS of the ports client, raft and http; see docs/operations/security.md. `holdfast tls init` creates certificates for a
 # trial, and prints this key. Each port has these keys, with PEM files; $node in a path is the name of the node:
-#   certificate, key      the certificate of the port, and its key in PKCS #8 format
+#   certificate, key      the certificate of the port, and its key; both may name one file, also in PKCS #12
+#   key-password-file     optional: a file with the password of an encrypted key
 #   ca                    the CAs of callers and of other nodes
 #   crl                   optional: revocation lists
 #   client-certificates   none (the default), optional or required; the raft port always requires them

@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-protocol</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-util</artifactId>
     </dependency>

@@ -59,11 +59,21 @@ public final class TlsOptions {
     /**
      * Returns these options with a client certificate. It selects the user, unless the client has a password or token.
      *
-     * @param certificate a PEM file with the certificate, followed by intermediate ones
-     * @param key a PEM file with the RSA or EC key, in unencrypted PKCS #8 format
+     * @param certificate a PEM, DER or PKCS #12 file with the certificate, followed by intermediate ones
+     * @param key a file with the RSA, EC or Ed25519 key in PKCS #1, SEC1, PKCS #8 or PKCS #12; may be the same file
      */
     public TlsOptions withCertificate(Path certificate, Path key) {
         return new TlsOptions(settings.withCertificate(certificate, key));
+    }
+
+    /**
+     * Returns these options with a client certificate whose key is encrypted, in PKCS #8 or PKCS #12.
+     *
+     * @param password is copied; {@link HoldfastClientBuilder#connect} reports a wrong one
+     * @see #withCertificate(Path, Path)
+     */
+    public TlsOptions withCertificate(Path certificate, Path key, char[] password) {
+        return new TlsOptions(settings.withCertificate(certificate, key, password));
     }
 
     /**

@@ -45,7 +45,8 @@ public final class LoginOptions {
             names = "--key",
             paramLabel = "FILE",
             defaultValue = "${env:HOLDFAST_KEY}",
-            description = "The key of the client certificate. Default: $$HOLDFAST_KEY.")
+            description =
+                    "The key of the client certificate. Its password is $$HOLDFAST_KEY_PASSWORD. Default: $$HOLDFAST_KEY.")
     private @Nullable Path key;
 
     @Option(
@@ -74,14 +75,17 @@ public final class LoginOptions {
     public AdminLogin admin(Optional<ClusterConfig> config, List<Endpoint> addresses) {
         AdminLogin login = new AdminLogin(
                 authorities(config)
-                        .map(file -> isSystem(file) ? TlsSettings.SYSTEM : TlsSettings.SYSTEM.trusting(file)),
+                        .map(file -> isSystem(file) ? TlsSettings.SYSTEM : TlsSettings.SYSTEM.trusting(file))
+                        .map(tls -> certificate == null || key == null
+                                ? tls
+                                : tls.withCertificate(certificate, key, keyPassword())),
                 user != null
                         ? Credentials.basic(user, password())
                         : token().map(Credentials::bearer).orElse(""));
         if (login.tls().isEmpty() && !login.authorization().isEmpty() && !isInsecure(config)) {
             addresses.forEach(this::requireLoopback);
         }
-        return certificate == null || key == null ? login : login.withCertificate(certificate, key);
+        return login;
     }
 
     /** Returns connections to all nodes of a configuration. The caller closes them. */
@@ -96,7 +100,8 @@ public final class LoginOptions {
     public HoldfastClientBuilder configure(HoldfastClientBuilder client, Optional<ClusterConfig> config) {
         authorities(config)
                 .map(file -> isSystem(file) ? TlsOptions.systemTrust() : TlsOptions.trusting(file))
-                .map(tls -> certificate == null || key == null ? tls : tls.withCertificate(certificate, key))
+                .map(tls ->
+                        certificate == null || key == null ? tls : tls.withCertificate(certificate, key, keyPassword()))
                 .ifPresent(client::tls);
         if (user != null) {
             client.password(user, password());
@@ -122,6 +127,11 @@ public final class LoginOptions {
             throw usage("--user and --token-file both select the user; use one of them");
         }
         return trusted;
+    }
+
+    private static char[] keyPassword() {
+        return TextInput.bare(System.getenv().getOrDefault("HOLDFAST_KEY_PASSWORD", ""))
+                .toCharArray();
     }
 
     private static boolean isSystem(Path ca) {

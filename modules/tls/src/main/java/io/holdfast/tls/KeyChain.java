@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.tls;
 
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
@@ -23,6 +24,11 @@ record KeyChain(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
+    /** Returns the key and the chain in two files, which may be the same. */
+    static KeyChain read(Path certificate, Path key, char[] password) {
+        return new KeyChain(Pem.certificates(certificate, password), Pem.key(key, password));
+    }
+
     /** Returns the first key in a store. */
     static KeyChain of(KeyStore store, char[] password) {
         try {
@@ -43,11 +49,17 @@ record KeyChain(List<X509Certificate> chain, PrivateKey key) {
 
     private static boolean signs(PrivateKey key, X509Certificate certificate) {
         try {
-            Signature signature =
-                    Signature.getInstance(key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
+            Signature signature = Signature.getInstance(
+                    switch (key.getAlgorithm()) {
+                        case "EC" -> "SHA256withECDSA";
+                        case "EdDSA", "Ed25519" -> "EdDSA";
+                        default -> "SHA256withRSA";
+                    });
             signature.initSign(key);
+            signature.update((byte) 0);
             byte[] signed = signature.sign();
             signature.initVerify(certificate.getPublicKey());
+            signature.update((byte) 0);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
             return false;

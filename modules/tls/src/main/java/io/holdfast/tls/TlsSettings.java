@@ -42,12 +42,25 @@ public final class TlsSettings {
                 Source.following(() -> current.get().revocations));
     }
 
-    /** Returns settings that present the certificate in a PEM file. */
+    /** Returns settings that present the certificate in a file. */
     public TlsSettings withCertificate(Path certificate, Path key) {
-        Source<Optional<KeyChain>> files = new Source<>(
-                List.of(certificate, key),
-                () -> Optional.of(new KeyChain(Pem.certificates(certificate), Pem.key(key))));
-        return new TlsSettings(files, authorities, revocations);
+        return withCertificate(certificate, key, new char[0]);
+    }
+
+    /** Returns settings that present a certificate whose files may be encrypted. */
+    public TlsSettings withCertificate(Path certificate, Path key, char[] password) {
+        char[] copy = password.clone();
+        return presenting(List.of(certificate, key), () -> KeyChain.read(certificate, key, copy));
+    }
+
+    /** Returns settings that present a certificate whose password is in a third file. */
+    public TlsSettings withCertificate(Path certificate, Path key, Path password) {
+        return presenting(
+                List.of(certificate, key, password), () -> KeyChain.read(certificate, key, Pem.password(password)));
+    }
+
+    private TlsSettings presenting(List<Path> files, Supplier<KeyChain> reader) {
+        return new TlsSettings(new Source<>(files, () -> Optional.of(reader.get())), authorities, revocations);
     }
 
     /**

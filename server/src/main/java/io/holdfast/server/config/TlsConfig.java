@@ -13,11 +13,24 @@ import java.util.stream.Stream;
  *
  * @param ca the authorities whose certificates the port accepts, and by which others verify it
  * @param crl the revocation lists
+ * @param keyPasswordFile the file with the password of an encrypted key
  */
 public record TlsConfig(
-        Path certificate, Path key, Optional<Path> ca, Optional<Path> crl, ClientCertificates clientCertificates) {
+        Path certificate,
+        Path key,
+        Optional<Path> ca,
+        Optional<Path> crl,
+        ClientCertificates clientCertificates,
+        Optional<Path> keyPasswordFile) {
     private static final String CLIENTS = "client-certificates";
-    private static final List<String> FILES = List.of("certificate", "key", "ca", "crl");
+    private static final String PASSWORD = "key-password-file";
+    private static final List<String> FILES = List.of("certificate", "key", "ca", "crl", PASSWORD);
+
+    /** Creates the settings for a key without a password. */
+    public TlsConfig(
+            Path certificate, Path key, Optional<Path> ca, Optional<Path> crl, ClientCertificates clientCertificates) {
+        this(certificate, key, ca, crl, clientCertificates, Optional.empty());
+    }
 
     /** Demand of a port for the certificates of its clients. */
     public enum ClientCertificates {
@@ -46,7 +59,8 @@ public record TlsConfig(
                 section.path("key"),
                 needsCa || section.has("ca") ? Optional.of(section.path("ca")) : Optional.empty(),
                 section.has("crl") ? Optional.of(section.path("crl")) : Optional.empty(),
-                clients);
+                clients,
+                section.has(PASSWORD) ? Optional.of(section.path(PASSWORD)) : Optional.empty());
     }
 
     /** Returns the settings by which a client verifies the port of a node. */
@@ -58,7 +72,9 @@ public record TlsConfig(
 
     /** Returns the settings of the port of a node. */
     public TlsSettings settings(String node) {
-        return trust(node).withCertificate(of(certificate, node), of(key, node));
+        return keyPasswordFile
+                .map(file -> trust(node).withCertificate(of(certificate, node), of(key, node), of(file, node)))
+                .orElseGet(() -> trust(node).withCertificate(of(certificate, node), of(key, node)));
     }
 
     /** Returns the path for one node. */

@@ -36,7 +36,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
     private static final String MISTAKES = """
             cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, tls, audit, sessions, limits, raft, snapshots, disk, max-version, metrics, logging
                                 ~ tls: {raft: {certificate: a, key: b}} ~ FILE:6: tls.raft: the key 'ca' is missing
-                                ~ tls: {raft: {client-certificates: none}} ~ FILE:6: tls.raft.client-certificates: unknown key; the known keys are certificate, key, ca, crl
+                                ~ tls: {raft: {client-certificates: none}} ~ FILE:6: tls.raft.client-certificates: unknown key; the known keys are certificate, key, ca, crl, key-password-file
             cluster: test       ~                       ~ FILE: the key 'cluster' is missing
             cluster: test       ~ cluster:              ~ FILE:1: cluster: must be a single value, but is nothing
             cluster: test       ~ cluster: a b          ~ FILE:1: cluster: 'a b' is not a valid name; use 1 to 64 letters, digits, '-' and '_'
