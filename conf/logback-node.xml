@@ -3,7 +3,8 @@
 <!-- A node's log: one line per event, to standard output, or, with -Dholdfast.log.to=file -Dholdfast.log=FILE, to that
      file. -->
 <configuration>
-  <property name="line" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{20}: %replace(%replace(%msg%n%ex){'\s+\z', ''}){'\R\s*', ' | '}%nopex%n"/>
+  <!-- Messages contain names that users choose, so control characters become '?'. -->
+  <property name="line" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{20}: %replace(%replace(%replace(%msg%n%ex){'\s+\z', ''}){'\R\s*', ' | '}){'[\x00-\x1F\x7F-\x9F\u2028-\u202E\u2066-\u2069]', '?'}%nopex%n"/>
 
   <!-- Defines the appender 'out'. -->
   <include resource="io/holdfast/conf/logback-to-${holdfast.log.to:-console}.xml"/>

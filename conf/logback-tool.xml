@@ -5,7 +5,7 @@
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%-5level %logger{20}: %msg%n</pattern>
+      <pattern>%-5level %logger{20}: %replace(%msg){'[\x00-\x1F\x7F-\x9F\u2028-\u202E\u2066-\u2069]', '?'}%n</pattern>
     </encoder>
   </appender>
 

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.client.errors.HoldfastException;
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.node.NodeStartException;
 import io.holdfast.server.remote.CommandFailedException;
@@ -65,7 +66,7 @@ final class ErrorPrinter implements IExecutionExceptionHandler, IParameterExcept
 
     private static String describe(UnmatchedArgumentException e) {
         CommandLine command = e.getCommandLine();
-        String argument = "'" + e.getUnmatched().get(0) + "'";
+        String argument = "'" + Printable.line(e.getUnmatched().get(0)) + "'";
         if (e.isUnknownOption()) {
             return argument + " is not an option of '"
                     + command.getCommandSpec().qualifiedName() + "'";
@@ -77,6 +78,10 @@ final class ErrorPrinter implements IExecutionExceptionHandler, IParameterExcept
     }
 
     private static String onOneLine(Throwable e) {
+        return Printable.line(message(e));
+    }
+
+    private static String message(Throwable e) {
         if (e instanceof NoSuchFileException missing) {
             return missing.getFile() + ": there is no such file or folder";
         }

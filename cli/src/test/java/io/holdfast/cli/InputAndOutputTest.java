@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.testing.HoldfastExtension;
 import io.holdfast.testing.HoldfastTestCluster;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -129,5 +132,39 @@ class InputAndOutputTest {
         assertThat(run("backup verify -", Arrays.copyOf(pipe.toByteArray(), pipe.size() - 1))
                         .errors())
                 .contains("standard input is damaged");
+    }
+
+    @Test
+    void names_forgeNoLine_andControlNoTerminal() {
+        String name = "odd/é\u001b[31m\nforged";
+        try (HoldfastClient odd = HoldfastClient.builder()
+                .addresses(holdfast.cluster().connectString())
+                .clientName(name)
+                .hostName(name)
+                .connect()) {
+            assertThat(odd.lock(name).tryLock()).isTrue();
+
+            for (String command : List.of(
+                    "ls odd/", "inspect " + name, "sessions list", "usage " + name, "release --force " + name)) {
+                assertThat(run(command).out())
+                        .as(command)
+                        .contains("odd/é\\u001B[31m\\nforged")
+                        .doesNotContain("\u001b", "\nforged");
+            }
+            assertThat(run("get " + name).errors()).hasLineCount(1).doesNotContain("\u001b");
+        }
+    }
+
+    @Test
+    void stream_printsTheSameAsACopy() {
+        List<String> keys =
+                IntStream.range(0, 2_500).mapToObj(number -> "k" + number).toList();
+        client.sortedDict("many/dict").putAll(keys.stream().collect(Collectors.toMap(key -> key, key -> key)));
+        client.list("many/list").addAll(keys);
+
+        assertThat(Json.read(run("get many/list --stream").out())).isEqualTo(keys);
+        assertThat(Json.read(run("get many/dict --stream").out()))
+                .isEqualTo(client.sortedDict("many/dict").copy());
+        assertThat(run("get many/dict --prefix k2499 --stream").out()).isEqualTo("{\"k2499\":\"k2499\"}\n");
     }
 }

@@ -3,6 +3,7 @@ package io.holdfast.cli.cluster;
 
 import io.holdfast.cli.common.ClusterSubcommand;
 import io.holdfast.cli.common.CommandGroup;
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.protocol.v1.PrefixQuota;
 import io.holdfast.protocol.v1.QuotaChange;
 import io.holdfast.server.config.UnitParser;
@@ -24,7 +25,7 @@ public final class QuotaCommand extends CommandGroup {
 
         final int change(QuotaChange.Builder change, String done) {
             return print(
-                    "quota of '" + prefix + "' " + done,
+                    "quota of '" + Printable.line(prefix) + "' " + done,
                     callLeader(PATIENCE, admin -> admin.changeQuota(change.build())));
         }
     }

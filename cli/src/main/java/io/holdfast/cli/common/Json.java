@@ -9,19 +9,16 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.protocol.text.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
+import java.util.Iterator;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads arguments and writes results as JSON. */
@@ -36,8 +33,8 @@ public final class Json {
             .alwaysPrintFieldsWithNoPresence()
             .omittingInsignificantWhitespace();
 
-    /** Characters that JSON allows in a text, but that end a line, control a terminal, or reverse the text. */
-    private static final Pattern INVISIBLE = Pattern.compile("[\\x{7F}-\\x{9F}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
+    /** Entries of a JSON object that are read while they are written. */
+    public record Entries(Iterable<? extends Map.Entry<?, ?>> entries) {}
 
     private Json() {}
 
@@ -74,40 +71,50 @@ public final class Json {
      * shared object becomes its id.
      */
     public static String write(@Nullable Object data) {
-        try {
-            return INVISIBLE
-                    .matcher(MAPPER.writeValueAsString(plain(data)))
-                    .replaceAll(found -> String.format(
-                            Locale.ROOT, "\\\\u%04X", (int) found.group().charAt(0)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        StringBuilder line = new StringBuilder();
+        write(data, line::append);
+        return line.toString();
+    }
+
+    /** Writes JSON piece by piece. It keeps only one element of {@link Entries} or of an iterator in memory. */
+    static void write(@Nullable Object data, Consumer<String> out) {
+        if (data instanceof SharedObject object) { // must be before the collections: shared ones may form a cycle
+            write(Map.of("object", object.id()), out);
+        } else if (data instanceof Map<?, ?> map) {
+            write(new Entries(map.entrySet()), out);
+        } else if (data instanceof Collection<?> collection) {
+            write(collection.iterator(), out);
+        } else if (data instanceof Entries object) {
+            String separator = "";
+            out.accept("{");
+            for (Map.Entry<?, ?> entry : object.entries()) {
+                out.accept(
+                        separator + single(entry.getKey() instanceof String key ? key : write(entry.getKey())) + ":");
+                write(entry.getValue(), out);
+                separator = ",";
+            }
+            out.accept("}");
+        } else if (data instanceof Iterator<?> elements) {
+            out.accept("[");
+            while (elements.hasNext()) {
+                write(elements.next(), out);
+                out.accept(elements.hasNext() ? "," : "");
+            }
+            out.accept("]");
+        } else {
+            out.accept(single(data));
         }
     }
 
-    private static @Nullable Object plain(@Nullable Object data) throws IOException {
-        if (data instanceof Message message) {
-            return new RawValue(MESSAGES.print(message));
+    private static String single(@Nullable Object data) {
+        boolean isPlain = data == null || data instanceof Number || data instanceof Boolean || data instanceof byte[];
+        try {
+            return Printable.lines(
+                    data instanceof Message message
+                            ? MESSAGES.print(message)
+                            : MAPPER.writeValueAsString(isPlain ? data : String.valueOf(data)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        if (data instanceof SharedObject object) { // must be before the collections: shared ones may form a cycle
-            return Map.of("object", object.id());
-        }
-        if (data instanceof Map<?, ?> map) {
-            Map<String, @Nullable Object> entries = new LinkedHashMap<>();
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                entries.put(
-                        entry.getKey() instanceof String key ? key : write(entry.getKey()), plain(entry.getValue()));
-            }
-            return entries;
-        }
-        if (data instanceof Collection<?> collection) {
-            List<@Nullable Object> elements = new ArrayList<>();
-            for (Object element : collection) {
-                elements.add(plain(element));
-            }
-            return elements;
-        }
-        return data == null || data instanceof Number || data instanceof Boolean || data instanceof byte[]
-                ? data
-                : data.toString();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.common;
 
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.server.remote.CommandFailedException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -14,6 +15,8 @@ import picocli.CommandLine.Spec;
 /** Command that prints its result as text or as JSON, and returns an {@link ExitCode}. */
 @Command(mixinStandardHelpOptions = true, versionProvider = ReleaseVersion.class)
 public abstract class Subcommand implements Callable<Integer> {
+    private static final int BUFFER_CHARACTERS = 8_192;
+
     private enum Format {
         TEXT,
         JSON
@@ -32,25 +35,50 @@ public abstract class Subcommand implements Callable<Integer> {
     /**
      * Prints the result to standard output, and returns {@link ExitCode#OK}.
      *
-     * @param text the result for people; an empty text prints no line
+     * @param text the result for people; an empty text prints no line. Pass names through {@link Printable#line}
      * @param data the result for programs; see {@link Json#write}
      * @throws CommandFailedException if standard output is closed
      */
     protected final int print(Object text, @Nullable Object data) {
-        String result = format == Format.JSON ? Json.write(data) : text.toString();
-        PrintWriter out = spec.commandLine().getOut();
-        if (!result.isEmpty()) {
-            out.println(result);
+        return format == Format.JSON ? printJson(data) : printLine(Printable.lines(text.toString()));
+    }
+
+    /** Prints a text as it is, unless a terminal would interpret it. Prints any other value as JSON. */
+    protected final int printValue(@Nullable Object value) {
+        if (format == Format.TEXT && value instanceof String text) {
+            return printLine(StandardStreams.isOutputTerminal() ? Printable.lines(text) : text);
         }
+        return printJson(value);
+    }
+
+    private int printJson(@Nullable Object data) {
+        StringBuilder buffer = new StringBuilder();
+        Json.write(data, piece -> {
+            if (buffer.length() >= BUFFER_CHARACTERS) {
+                send(buffer.toString());
+                buffer.setLength(0);
+            }
+            buffer.append(piece);
+        });
+        return printLine(buffer.toString());
+    }
+
+    private int printLine(String line) {
+        send(line.isEmpty() ? "" : line + System.lineSeparator());
+        return ExitCode.OK;
+    }
+
+    private void send(String text) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(text);
         if (out.checkError()) {
             throw new CommandFailedException("the result cannot be written to standard output");
         }
-        return ExitCode.OK;
     }
 
     /** Prints a line to standard error. */
     protected final void warn(String line) {
-        spec.commandLine().getErr().println("holdfast: " + line);
+        spec.commandLine().getErr().println("holdfast: " + Printable.line(line));
     }
 
     /** Returns the exception for wrong arguments. */

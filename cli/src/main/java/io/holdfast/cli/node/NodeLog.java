@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -8,6 +10,7 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.LoggingConfig;
@@ -41,8 +44,13 @@ final class NodeLog {
         }
     }
 
-    private JsonEncoder json() {
-        JsonEncoder json = new JsonEncoder();
+    JsonEncoder json() {
+        JsonEncoder json = new JsonEncoder() {
+            @Override
+            public byte[] encode(ILoggingEvent event) {
+                return Printable.lines(new String(super.encode(event), UTF_8)).getBytes(UTF_8);
+            }
+        };
         json.setContext(context);
         json.setWithFormattedMessage(true);
         json.setWithMessage(false);

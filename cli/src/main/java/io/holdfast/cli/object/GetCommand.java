@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
+import io.holdfast.client.dict.KeyRange;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.WaiterList;
@@ -40,6 +42,12 @@ public final class GetCommand extends ObjectSubcommand {
             description = "Prints the entries of a sorted dict whose keys begin with this text.")
     private @Nullable String prefix;
 
+    @Option(
+            names = "--stream",
+            description =
+                    "Prints a dict or list of any size in constant memory. The pages are from different instants.")
+    private boolean streams;
+
     @Override
     int run(HoldfastClient client) {
         if (prefix != null && key != null) {
@@ -47,9 +55,14 @@ public final class GetCommand extends ObjectSubcommand {
         }
         ObjectInfo found = client.inspect(name);
         if (prefix != null) {
-            return printValue(client.sortedDict(name).withPrefix(prefix).copy());
+            KeyRange<Object> range = client.sortedDict(name).withPrefix(prefix);
+            return printValue(streams ? new Json.Entries(range) : range.copy());
         }
-        return printValue(key == null ? whole(client, found) : element(client, found, key));
+        try {
+            return printValue(key == null ? whole(client, found) : element(client, found, key));
+        } catch (OutOfMemoryError e) {
+            throw new CommandFailedException("'" + name + "' does not fit in memory; add --stream", e);
+        }
     }
 
     private Object whole(HoldfastClient client, ObjectInfo found) {
@@ -61,9 +74,13 @@ public final class GetCommand extends ObjectSubcommand {
                         .orElseThrow(() -> new CommandFailedException("'" + name + "' has no leader"))
                         .value();
             case EVENT -> client.event(name).isSet();
-            case DICT -> dict(client).copy();
+            case DICT ->
+                streams
+                        ? new Json.Entries(dict(client).entrySet())
+                        : dict(client).copy();
             case NAMESPACE -> client.namespace(name).asMap();
-            case LIST -> client.list(name).copy();
+            case LIST ->
+                streams ? client.list(name).iterator() : client.list(name).copy();
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
             case LOCK, RLOCK, READ_WRITE_LOCK, RATE_LIMITER, LOCK_TABLE, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
                 throw wrongKind(found, "shared data; use 'inspect'");

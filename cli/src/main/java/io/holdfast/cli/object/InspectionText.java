@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.holdfast.cli.common.UnitFormat;
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Owner;
@@ -37,7 +38,7 @@ final class InspectionText {
         if (inspection.hasTtlNanos()) {
             lines.put("time to live", UnitFormat.seconds(inspection.getTtlNanos()));
         }
-        String head = kind(inspection.getKind()) + " '" + inspection.getName() + "', object "
+        String head = kind(inspection.getKind()) + " '" + Printable.line(inspection.getName()) + "', object "
                 + Long.toUnsignedString(inspection.getObject()) + ", created at revision " + inspection.getCreated();
         return lines.entrySet().stream()
                 .map(line -> "\n  " + line.getKey() + ": " + line.getValue())
@@ -99,7 +100,7 @@ final class InspectionText {
         return switch (field.getType()) {
             case BOOL -> (boolean) content ? "yes" : "no";
             case UINT64 -> Long.toUnsignedString((long) content);
-            case STRING -> "'" + ((String) content).replace("\0", "\\0") + "'";
+            case STRING -> "'" + Printable.line((String) content) + "'";
             case ENUM -> name((EnumValueDescriptor) content);
             case MESSAGE -> inline((Message) content);
             default -> content.toString();
@@ -112,7 +113,7 @@ final class InspectionText {
             return owner(owner);
         }
         if (message instanceof Value value) {
-            return ValueText.of(value);
+            return Printable.line(ValueText.of(value));
         }
         Map<FieldDescriptor, Object> fields = message.getAllFields();
         return fields.entrySet().stream()
@@ -125,7 +126,7 @@ final class InspectionText {
 
     private static String owner(Owner owner) {
         return "session " + Long.toUnsignedString(owner.getSession()) + ", tag " + Long.toUnsignedString(owner.getTag())
-                + ", client '" + owner.getClientName() + "' on " + owner.getHost();
+                + ", client '" + Printable.line(owner.getClientName()) + "' on " + Printable.line(owner.getHost());
     }
 
     private static String label(FieldDescriptor field) {

@@ -2,7 +2,6 @@
 package io.holdfast.cli.object;
 
 import io.holdfast.cli.common.ExitCode;
-import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.election.ElectionInfo;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /** Command that uses one named object. */
@@ -116,11 +114,6 @@ abstract class ObjectSubcommand extends SessionSubcommand {
     static CommandFailedException wrongKind(String name, ObjectInfo found, String needed) {
         return new CommandFailedException("'" + name + "' has the kind "
                 + found.object().kind().name().toLowerCase(Locale.ROOT) + ", but this command needs " + needed);
-    }
-
-    /** Prints a text as it is, and any other value as JSON. */
-    final int printValue(@Nullable Object value) {
-        return print(value instanceof String text ? text : Json.write(value), value);
     }
 
     final int timedOut(String problem) {

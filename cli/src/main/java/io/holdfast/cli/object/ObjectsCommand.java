@@ -3,6 +3,7 @@ package io.holdfast.cli.object;
 
 import io.holdfast.cli.common.ClusterSubcommand;
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.protocol.v1.NamedObject;
 import io.holdfast.protocol.v1.NamesAnswer;
 import io.holdfast.protocol.v1.NamesQuery;
@@ -41,7 +42,7 @@ public final class ObjectsCommand extends ClusterSubcommand {
                                     .formatted(
                                             InspectionText.kind(object.getKind()),
                                             object.getObject(),
-                                            object.getName()),
+                                            Printable.line(object.getName())),
                             object);
                 }
                 after = page.getNext();

@@ -4,6 +4,7 @@ package io.holdfast.cli.object;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.election.ElectionInfo;
 import io.holdfast.client.inspect.ObjectInfo;
+import io.holdfast.protocol.text.Printable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,10 +33,13 @@ public final class ReleaseCommand extends ObjectSubcommand {
         if (key == null && found instanceof ElectionInfo) {
             boolean deposed = election(client, found).depose();
             return print(
-                    "'" + name + (deposed ? "' has lost its leader" : "' had no leader"), Map.of("released", deposed));
+                    "'" + Printable.line(name) + (deposed ? "' has lost its leader" : "' had no leader"),
+                    Map.of("released", deposed));
         }
         boolean released = (key == null ? mutex(client, found) : mutex(client, found, key)).forceRelease();
         String label = key == null ? name : name + "[" + key + "]";
-        return print("'" + label + (released ? "' was released" : "' was free"), Map.of("released", released));
+        return print(
+                "'" + Printable.line(label) + (released ? "' was released" : "' was free"),
+                Map.of("released", released));
     }
 }

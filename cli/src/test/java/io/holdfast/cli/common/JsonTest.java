@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.text.Printable;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,5 +48,26 @@ class JsonTest {
     @Test
     void repeatedKey_isRefused() {
         assertThatThrownBy(() -> Json.read("{\"a\":1,\n\"a\":2}")).hasMessageContainingAll("line 2", "'a'");
+    }
+
+    @Test
+    void anyText_returnsAsItWas_andIsPrintedWithoutControls() {
+        Random random = new Random(1);
+        for (int round = 0; round < 500; round++) {
+            String text =
+                    new String(random.ints(20, 0, 1 << random.nextInt(5, 18)).toArray(), 0, 20);
+            String json = new String(Json.write(Map.of(text, List.of(text))).getBytes(UTF_8), UTF_8);
+
+            assertThat(Json.read(json)).isEqualTo(Map.of(text, List.of(text)));
+            assertThat((json + Printable.line(text)).chars()).noneMatch(Character::isISOControl);
+        }
+    }
+
+    @Test
+    void iterator_isWrittenBeforeItEnds() {
+        StringBuilder out = new StringBuilder();
+        Json.write(Stream.generate(out::length).limit(3).iterator(), out::append);
+
+        assertThat(out).hasToString("[1,2,4]");
     }
 }

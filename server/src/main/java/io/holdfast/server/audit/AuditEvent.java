@@ -4,6 +4,7 @@ package io.holdfast.server.audit;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.common.base.Ascii;
+import io.holdfast.protocol.text.Printable;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -60,6 +61,6 @@ public record AuditEvent(Instant time, String user, String address, String actio
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return line.toString();
+        return Printable.lines(line.toString());
     }
 }

@@ -7,6 +7,7 @@ import com.google.common.io.Resources;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.holdfast.protocol.text.Printable;
 import io.holdfast.protocol.v1.Problem;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.server.admin.NodeOperations;
@@ -164,7 +165,7 @@ public final class Console implements HttpPort.Handler {
                     .alwaysPrintFieldsWithNoPresence()
                     .omittingInsignificantWhitespace()
                     .print(message);
-            return new WebResponse(status, "application/json", body + "\n");
+            return new WebResponse(status, "application/json", Printable.lines(body) + "\n");
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException(e);
         }
