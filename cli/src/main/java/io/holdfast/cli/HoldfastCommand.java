@@ -14,6 +14,7 @@ import io.holdfast.cli.cluster.UsageCommand;
 import io.holdfast.cli.common.CommandGroup;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.node.ConfigCommand;
+import io.holdfast.cli.node.DevCommand;
 import io.holdfast.cli.node.DownCommand;
 import io.holdfast.cli.node.NodeCommand;
 import io.holdfast.cli.node.PrepareCommand;
@@ -76,6 +77,7 @@ import picocli.CommandLine.Model.CommandSpec;
             UpCommand.class,
             DownCommand.class,
             NodeCommand.class,
+            DevCommand.class,
             ConfigCommand.class,
             PrepareCommand.class,
             StatusCommand.class,

@@ -57,7 +57,7 @@ public final class NodeCommand implements Callable<Integer> {
         NodeConfig node = ConfigReader.read(config.file(), name);
         Ports.requireFree(node.self());
         Node running = Node.start(node);
-        NodeShutdown shutdown = NodeShutdown.onSignal(running);
+        NodeShutdown shutdown = NodeShutdown.onSignal(running, () -> {});
         running.awaitTermination();
         // Also reached after a signal; the process then ends when its shutdown hook has ended.
         shutdown.nodeEndedByItself();

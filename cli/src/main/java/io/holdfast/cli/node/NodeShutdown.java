@@ -16,10 +16,12 @@ final class NodeShutdown {
     private static final long LIMIT_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
     private final Node node;
+    private final Runnable afterClose;
     private volatile boolean endedByItself;
 
-    private NodeShutdown(Node node) {
+    private NodeShutdown(Node node, Runnable afterClose) {
         this.node = node;
+        this.afterClose = afterClose;
     }
 
     /** Wait before the start of a node. */
@@ -43,8 +45,8 @@ final class NodeShutdown {
         }
     }
 
-    static NodeShutdown onSignal(Node node) {
-        NodeShutdown shutdown = new NodeShutdown(node);
+    static NodeShutdown onSignal(Node node, Runnable afterClose) {
+        NodeShutdown shutdown = new NodeShutdown(node, afterClose);
         Runtime.getRuntime().addShutdownHook(new Thread(shutdown::stop, "shutdown"));
         return shutdown;
     }
@@ -79,6 +81,7 @@ final class NodeShutdown {
     private void close() {
         try {
             node.close();
+            afterClose.run();
         } catch (Exception e) {
             LOG.error("closing the node failed; no acknowledged data is lost", e);
         }

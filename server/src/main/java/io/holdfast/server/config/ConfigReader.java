@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,26 @@ public final class ConfigReader {
      */
     public static Checked check(Path file, Map<String, String> environment, Optional<String> node) {
         return check(YamlFile.read(file), new ConfigSource(file, environment), node);
+    }
+
+    /**
+     * Returns a cluster with the one node n1 on loopback. Variables override its keys, as they do in a file.
+     *
+     * @throws ConfigException if a port or a variable is wrong
+     */
+    public static ClusterConfig singleNode(int client, int raft, int http, Path data) {
+        Path name = Path.of("dev");
+        String yaml = """
+                cluster: holdfast
+                nodes: {n1: {client: 127.0.0.1:%s, raft: 127.0.0.1:%s, http: 127.0.0.1:%s, data: ${DEV_DATA}}}
+                """.formatted(client, raft, http);
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.put("DEV_DATA", data.toString());
+        return check(
+                        YamlFile.parse(new SourceLocation(name, 0, ""), yaml),
+                        new ConfigSource(name, environment),
+                        Optional.of("n1"))
+                .config();
     }
 
     private static Checked check(Yaml.Mapping document, ConfigSource source, Optional<String> node) {

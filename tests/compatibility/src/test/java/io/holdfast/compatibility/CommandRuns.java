@@ -21,9 +21,14 @@ import picocli.CommandLine;
 
 /** Runs commands in this JVM, and collects their exit codes and the fields of their JSON output. */
 final class CommandRuns {
-    /** Commands that need no successful run: four print no result, and training an archive takes too long. */
-    private static final Set<String> LEFT_OUT =
-            Set.of("holdfast node", "holdfast lock", "holdfast elect", "holdfast register", "holdfast prepare");
+    /** Commands that need no successful run: four print no result, dev does not end, and prepare takes too long. */
+    private static final Set<String> LEFT_OUT = Set.of(
+            "holdfast node",
+            "holdfast dev",
+            "holdfast lock",
+            "holdfast elect",
+            "holdfast register",
+            "holdfast prepare");
 
     private final CommandLine commands = HoldfastCommand.commandLine();
     private final Facts facts = new Facts();
