@@ -5,6 +5,7 @@ import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
+import io.holdfast.client.codec.EncodedValue;
 import io.holdfast.client.dict.KeyRange;
 import io.holdfast.client.inspect.ObjectIdentity;
 import io.holdfast.client.inspect.ObjectInfo;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description =
-                "Prints a value, an event, a latch, the value of a leader, or the content of a dict, namespace, list or array.")
+                "Prints a value, an event, a latch, the value of a leader, or the content of a dict, set, namespace, list or array.")
 public final class GetCommand extends ObjectSubcommand {
     @Parameters(
             index = "1",
@@ -45,7 +46,7 @@ public final class GetCommand extends ObjectSubcommand {
     @Option(
             names = "--stream",
             description =
-                    "Prints a dict or list of any size in constant memory. The pages are from different instants.")
+                    "Prints a dict, set or list of any size in constant memory. The pages are from different instants.")
     private boolean streams;
 
     @Override
@@ -65,9 +66,12 @@ public final class GetCommand extends ObjectSubcommand {
         }
     }
 
-    private Object whole(HoldfastClient client, ObjectInfo found) {
+    private @Nullable Object whole(HoldfastClient client, ObjectInfo found) {
         return switch (found.object().kind()) {
-            case VALUE -> ((ValueInfo) found).value();
+            case VALUE -> {
+                Object value = ((ValueInfo) found).value();
+                yield value instanceof EncodedValue encoded ? client.codec().decode(encoded) : value;
+            }
             case LATCH -> ((LatchInfo) found).count();
             case ELECTION ->
                 Optional.ofNullable(election(client, found).leader())
@@ -78,6 +82,7 @@ public final class GetCommand extends ObjectSubcommand {
                 streams
                         ? new Json.Entries(dict(client).entrySet())
                         : dict(client).copy();
+            case SET -> streams ? client.set(name).iterator() : client.set(name).copy();
             case NAMESPACE -> client.namespace(name).asMap();
             case LIST ->
                 streams ? client.list(name).iterator() : client.list(name).copy();

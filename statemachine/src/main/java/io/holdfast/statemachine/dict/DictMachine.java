@@ -57,6 +57,7 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     protected CommandOutcome apply(ApplyContext context, ObjectId object, DictRow dict, DictCommand command) {
         DictEditor entries = new DictEditor(context, object, dict);
         CommandOutcome outcome = apply(context, entries, command);
+        context.handles().retainResults(outcome);
         entries.releaseReferences();
         return outcome;
     }
@@ -206,7 +207,8 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         return refusal == null && lifetime.binding() != null ? entries.bindingRefusal() : refusal;
     }
 
-    private static @Nullable CommandOutcome refusal(DictEditor entries, Value key) {
+    /** Returns why the value cannot be a key; null if it can. */
+    static @Nullable CommandOutcome refusal(DictEditor entries, Value key) {
         Refusal tooLarge = ValueRules.tooLarge(key);
         if (tooLarge != null) {
             return new CommandOutcome.Refused(tooLarge);

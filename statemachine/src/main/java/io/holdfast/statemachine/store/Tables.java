@@ -202,9 +202,16 @@ public final class Tables {
     public static final Table<ReadTokenRow> READ_TOKENS =
             table(87, "READ_TOKENS", ReadTokenRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
 
+    /** Attachments, and contents of Values that store any value: {@code object | slot -> ValueRow}. */
+    public static final Table<ValueRow> SINGLE_VALUES =
+            table(90, "SINGLE_VALUES", ValueRow.parser(), ClusterVersions.ANY_VALUES);
+
     /** Buckets of rate limiters that are not full: {@code object | key -> BucketRow}. */
     public static final Table<BucketRow> BUCKETS =
             table(96, "BUCKETS", BucketRow.parser(), ClusterVersions.RATE_LIMITERS);
+
+    /** Sets, whose elements are keys in DICT_ENTRIES and DICT_ORDER: {@code object -> DictRow}. */
+    public static final Table<DictRow> SETS = table(100, "SETS", DictRow.parser(), ClusterVersions.SETS);
 
     private Tables() {}
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.protocol.v1.Value;
@@ -137,17 +138,19 @@ public final class UsageRecount {
                             .sum();
         });
         int name = (object.getName() + object.getFormerName()).getBytes(UTF_8).length;
-        return 256L + name + parked + inTransit.getOrDefault(id, 0L) + contents(id, object);
+        long single = sum(Tables.SINGLE_VALUES, id, each -> element(each.row().getValue()));
+        return 256L + name + parked + single + inTransit.getOrDefault(id, 0L) + contents(id, object);
     }
 
     private long contents(long id, ObjectRow object) {
         return switch (object.getKind()) {
-            case KIND_DICT ->
+            case KIND_DICT, KIND_SET ->
                 sum(
                         Tables.DICT_ENTRIES,
-                        head(Tables.DICTS, id).getContents(),
+                        head(object.getKind() == Kind.KIND_SET ? Tables.SETS : Tables.DICTS, id)
+                                .getContents(),
                         entry ->
-                                entry.key().lengthAfter(1) + element(entry.row().getValue()));
+                                entry.row().getOriginalBytes() + entry.key().lengthAfter(1) + element(entry.row().getValue()));
             case KIND_NAMESPACE ->
                 sum(
                         Tables.NAMESPACE_ATTRIBUTES,
