@@ -167,4 +167,11 @@ class InputAndOutputTest {
                 .isEqualTo(client.sortedDict("many/dict").copy());
         assertThat(run("get many/dict --prefix k2499 --stream").out()).isEqualTo("{\"k2499\":\"k2499\"}\n");
     }
+
+    @Test
+    void newName_takesAText() {
+        run("set greeting hello");
+
+        assertThat(run("get greeting").out()).isEqualTo("hello\n");
+    }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = {
             "Sets a value or an event, or with a KEY an element of a dict, namespace, list or array.",
-            "A new name becomes a dict with a KEY, an event for true or false, and otherwise a value for whole numbers."
+            "A new name becomes a dict with a KEY, an event for true or false, and otherwise a value: a counter for a whole number, or else one of any type."
         })
 public final class SetCommand extends ObjectSubcommand {
     private static final List<String> FLAGS = List.of("true", "false");
@@ -67,12 +67,16 @@ public final class SetCommand extends ObjectSubcommand {
             case VALUE ->
                 setValue(
                         client,
-                        Typecode.of(
-                                found.map(info -> ((ValueInfo) info).typecode()).orElse(Typecode.INT64.letter())),
+                        Typecode.of(found.map(info -> ((ValueInfo) info).typecode())
+                                .orElse(newTypecode(value).letter())),
                         value);
             case EVENT -> setEvent(client.event(name), value);
             default -> throw wrongKind(found.orElseThrow(), "a value or an event; add a KEY to set an element");
         }
+    }
+
+    private static Typecode<?> newTypecode(String value) {
+        return value.strip().matches("[-+]?\\p{Nd}+") ? Typecode.INT64 : Typecode.ANY;
     }
 
     private <T> void setValue(HoldfastClient client, Typecode<T> typecode, String argument) {
