@@ -170,8 +170,8 @@ class InputAndOutputTest {
 
     @Test
     void newName_takesAText() {
-        run("set greeting hello");
+        assertThat(run("set greeting hello")).isEqualTo(new Result(0, "", "holdfast: created the value 'greeting'\n"));
 
-        assertThat(run("get greeting").out()).isEqualTo("hello\n");
+        assertThat(run("get greeting")).isEqualTo(new Result(0, "hello\n", ""));
     }
 }

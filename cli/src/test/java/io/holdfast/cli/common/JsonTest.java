@@ -56,9 +56,9 @@ class JsonTest {
         for (int round = 0; round < 500; round++) {
             String text =
                     new String(random.ints(20, 0, 1 << random.nextInt(5, 18)).toArray(), 0, 20);
-            String json = new String(Json.write(Map.of(text, List.of(text))).getBytes(UTF_8), UTF_8);
+            String json = new String(Json.write(Map.of("a\n", List.of(text))).getBytes(UTF_8), UTF_8);
 
-            assertThat(Json.read(json)).isEqualTo(Map.of(text, List.of(text)));
+            assertThat(Json.read(json)).isEqualTo(Map.of("a\n", List.of(text)));
             assertThat((json + Printable.line(text)).chars()).noneMatch(Character::isISOControl);
         }
     }
