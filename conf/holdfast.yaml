@@ -1,7 +1,8 @@
 # Configuration of a Holdfast cluster. All nodes read the same file; `holdfast node --node n1` selects the node.
 # This file describes a trial cluster of three nodes on one machine: `bin/holdfast up`.
 #
-# Write durations as 500ms, 10s, 10m or 1h, and sizes in bytes or as 64KiB, 64MiB or 1GiB.
+# Write durations as 500ms, 10s, 1m30s or 1h, and sizes in bytes or as 64KiB, 64MiB or 1GiB.
+# Values may contain ${NAME}, and paths ~ and $node: docs/operations/input.md. `holdfast config check` shows the result.
 # A key that is commented out shows its default.
 
 # Name of the cluster. Nodes of different clusters refuse each other.
@@ -25,7 +26,8 @@ nodes:
 
 # TLS of the ports client, raft and http; see docs/operations/security.md. `holdfast tls init` creates certificates for a
 # trial, and prints this key. Each port has these keys, with PEM files; $node in a path is the name of the node:
-#   certificate, key      the certificate of the port, and its key in PKCS #8 format
+#   certificate, key      the certificate of the port, and its key; both may name one file, also in PKCS #12
+#   key-password-file     optional: a file with the password of an encrypted key
 #   ca                    the CAs of callers and of other nodes
 #   crl                   optional: revocation lists
 #   client-certificates   none (the default), optional or required; the raft port always requires them

@@ -3,6 +3,7 @@ package io.holdfast.cli.common;
 
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.TlsOptions;
+import io.holdfast.protocol.text.TextInput;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
@@ -10,9 +11,7 @@ import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.tls.TlsSettings;
-import java.io.IOException;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,8 @@ public final class LoginOptions {
             names = "--key",
             paramLabel = "FILE",
             defaultValue = "${env:HOLDFAST_KEY}",
-            description = "The key of the client certificate. Default: $$HOLDFAST_KEY.")
+            description =
+                    "The key of the client certificate. Its password is $$HOLDFAST_KEY_PASSWORD. Default: $$HOLDFAST_KEY.")
     private @Nullable Path key;
 
     @Option(
@@ -60,7 +60,7 @@ public final class LoginOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "A file with a token. Default: the token in $$HOLDFAST_TOKEN.")
+            description = "A file with a token, or - for standard input. Default: the token in $$HOLDFAST_TOKEN.")
     private @Nullable Path tokenFile;
 
     @Option(names = "--insecure", description = "Sends the password or token to other machines even without TLS.")
@@ -68,18 +68,24 @@ public final class LoginOptions {
 
     private @Nullable String password;
 
+    /** Content of the token file, which may be a pipe; null before it is read. */
+    private @Nullable String fileContent;
+
     /** Returns the login for the Admin services at these addresses. */
     public AdminLogin admin(Optional<ClusterConfig> config, List<Endpoint> addresses) {
         AdminLogin login = new AdminLogin(
                 authorities(config)
-                        .map(file -> isSystem(file) ? TlsSettings.SYSTEM : TlsSettings.SYSTEM.trusting(file)),
+                        .map(file -> isSystem(file) ? TlsSettings.SYSTEM : TlsSettings.SYSTEM.trusting(file))
+                        .map(tls -> certificate == null || key == null
+                                ? tls
+                                : tls.withCertificate(certificate, key, keyPassword())),
                 user != null
                         ? Credentials.basic(user, password())
                         : token().map(Credentials::bearer).orElse(""));
         if (login.tls().isEmpty() && !login.authorization().isEmpty() && !isInsecure(config)) {
             addresses.forEach(this::requireLoopback);
         }
-        return certificate == null || key == null ? login : login.withCertificate(certificate, key);
+        return login;
     }
 
     /** Returns connections to all nodes of a configuration. The caller closes them. */
@@ -94,11 +100,12 @@ public final class LoginOptions {
     public HoldfastClientBuilder configure(HoldfastClientBuilder client, Optional<ClusterConfig> config) {
         authorities(config)
                 .map(file -> isSystem(file) ? TlsOptions.systemTrust() : TlsOptions.trusting(file))
-                .map(tls -> certificate == null || key == null ? tls : tls.withCertificate(certificate, key))
+                .map(tls ->
+                        certificate == null || key == null ? tls : tls.withCertificate(certificate, key, keyPassword()))
                 .ifPresent(client::tls);
         if (user != null) {
             client.password(user, password());
-        } else if (tokenFile != null) {
+        } else if (tokenFile != null && !StandardStreams.areNamedBy(tokenFile)) {
             client.tokenFile(tokenFile);
         } else {
             token().ifPresent(client::token);
@@ -120,6 +127,11 @@ public final class LoginOptions {
             throw usage("--user and --token-file both select the user; use one of them");
         }
         return trusted;
+    }
+
+    private static char[] keyPassword() {
+        return TextInput.bare(System.getenv().getOrDefault("HOLDFAST_KEY_PASSWORD", ""))
+                .toCharArray();
     }
 
     private static boolean isSystem(Path ca) {
@@ -153,14 +165,15 @@ public final class LoginOptions {
     }
 
     private Optional<String> token() {
-        try {
-            return Optional.ofNullable(
-                            tokenFile == null ? System.getenv("HOLDFAST_TOKEN") : Files.readString(tokenFile))
-                    .map(String::strip);
-        } catch (IOException e) {
-            throw usage("the token in " + tokenFile + " cannot be read: "
-                    + e.getClass().getSimpleName());
+        return Optional.ofNullable(tokenFile == null ? System.getenv("HOLDFAST_TOKEN") : read(tokenFile))
+                .map(text -> TextInput.bare(text).strip());
+    }
+
+    private String read(Path file) {
+        if (fileContent == null) {
+            fileContent = StandardStreams.read(file, TextInput.SECRET_BYTES);
         }
+        return fileContent;
     }
 
     private ParameterException usage(String problem) {

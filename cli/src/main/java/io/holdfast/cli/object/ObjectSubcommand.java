@@ -2,7 +2,6 @@
 package io.holdfast.cli.object;
 
 import io.holdfast.cli.common.ExitCode;
-import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.election.ElectionInfo;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /** Command that uses one named object. */
@@ -42,6 +40,16 @@ abstract class ObjectSubcommand extends SessionSubcommand {
         } catch (NoSuchObjectException e) {
             return Optional.empty();
         }
+    }
+
+    /** Reports an object that the command has created, because its name may be misspelt. Returns the object. */
+    final <T> T created(String kind, T object) {
+        reportCreated(kind);
+        return object;
+    }
+
+    final void reportCreated(String kind) {
+        warn("created the " + kind + " '" + name + "'");
     }
 
     /** Opens an existing Lock or RLock with its own options. */
@@ -106,11 +114,6 @@ abstract class ObjectSubcommand extends SessionSubcommand {
     static CommandFailedException wrongKind(String name, ObjectInfo found, String needed) {
         return new CommandFailedException("'" + name + "' has the kind "
                 + found.object().kind().name().toLowerCase(Locale.ROOT) + ", but this command needs " + needed);
-    }
-
-    /** Prints a text as it is, and any other value as JSON. */
-    final int printValue(@Nullable Object value) {
-        return print(value instanceof String text ? text : Json.write(value), value);
     }
 
     final int timedOut(String problem) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = {
             "Sets a value or an event, or with a KEY an element of a dict, namespace, list or array.",
-            "A new name becomes a dict with a KEY, an event for true or false, and otherwise a value for whole numbers."
+            "A new name becomes a dict with a KEY, an event for true or false, and otherwise a value: a counter for a whole number, or else one of any type."
         })
 public final class SetCommand extends ObjectSubcommand {
     private static final List<String> FLAGS = List.of("true", "false");
@@ -47,10 +48,15 @@ public final class SetCommand extends ObjectSubcommand {
         if (isSorted && arguments.size() == 1) {
             throw usage("--sorted is for a dict; add a KEY");
         }
+        String value = values.text(arguments.get(arguments.size() - 1));
+        Optional<ObjectInfo> found = find(client);
         if (arguments.size() == 1) {
-            setWhole(client, find(client), arguments.get(0));
+            setWhole(client, found, value);
         } else {
-            setElement(client, find(client), arguments.get(0), arguments.get(1));
+            setElement(client, found, arguments.get(0), value);
+        }
+        if (found.isEmpty()) {
+            reportCreated(arguments.size() > 1 ? "dict" : FLAGS.contains(value) ? "event" : "value");
         }
         return print("", Map.of("name", name));
     }
@@ -61,12 +67,16 @@ public final class SetCommand extends ObjectSubcommand {
             case VALUE ->
                 setValue(
                         client,
-                        Typecode.of(
-                                found.map(info -> ((ValueInfo) info).typecode()).orElse(Typecode.INT64.letter())),
+                        Typecode.of(found.map(info -> ((ValueInfo) info).typecode())
+                                .orElse(newTypecode(value).letter())),
                         value);
             case EVENT -> setEvent(client.event(name), value);
             default -> throw wrongKind(found.orElseThrow(), "a value or an event; add a KEY to set an element");
         }
+    }
+
+    private static Typecode<?> newTypecode(String value) {
+        return value.strip().matches("[-+]?\\p{Nd}+") ? Typecode.INT64 : Typecode.ANY;
     }
 
     private <T> void setValue(HoldfastClient client, Typecode<T> typecode, String argument) {
@@ -78,7 +88,7 @@ public final class SetCommand extends ObjectSubcommand {
         switch (value) {
             case "true" -> event.set();
             case "false" -> event.clear();
-            default -> throw usage("'" + name + "' is an event; write true or false, not '" + value + "'");
+            default -> throw usage("'" + name + "' is an event; write true or false, not " + Json.excerpt(value));
         }
     }
 
