@@ -29,6 +29,7 @@ import io.holdfast.cli.object.QueueCommand;
 import io.holdfast.cli.object.RegisterCommand;
 import io.holdfast.cli.object.ReleaseCommand;
 import io.holdfast.cli.object.SetCommand;
+import io.holdfast.cli.object.ThrottleCommand;
 import io.holdfast.cli.object.TtlCommand;
 import io.holdfast.cli.object.TxnCommand;
 import io.holdfast.cli.object.WatchCommand;
@@ -104,6 +105,7 @@ import picocli.CommandLine.Model.CommandSpec;
             TtlCommand.class,
             LockCommand.class,
             ElectCommand.class,
+            ThrottleCommand.class,
             ReleaseCommand.class,
             QueueCommand.class,
             WatchCommand.class,

@@ -9,7 +9,7 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedReadWriteLock;
-import io.holdfast.server.remote.CommandFailedException;
+import io.holdfast.protocol.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +68,7 @@ public final class LockCommand extends ProgramSubcommand {
 
     @Override
     int run(HoldfastClient client) throws InterruptedException {
+        checkOptions();
         SharedMutex lock = open(client);
         LockHandle held = (lease == null ? lock : lock.withLease(lease)).tryAcquire(timeout);
         if (held == null) {
@@ -87,11 +88,20 @@ public final class LockCommand extends ProgramSubcommand {
         return ExitCode.LOCK_LOST;
     }
 
+    private void checkOptions() {
+        if (key != null ? read || write : read && write) {
+            throw usage("use only one of --read, --write and --lock-key");
+        }
+        if (key != null) {
+            requireBytes("--lock-key", key, 1, Limits.LOCK_KEY_BYTES);
+        }
+        if (lease != null && lease.compareTo(Duration.ZERO) <= 0) {
+            throw usage("--lease must be positive; leave it out for no limit");
+        }
+    }
+
     private SharedMutex open(HoldfastClient client) {
         if (read || write) {
-            if (key != null || (read && write)) {
-                throw new CommandFailedException("use only one of --read, --write and --key");
-            }
             SharedReadWriteLock both =
                     find(client).map(found -> readWriteLock(client, found)).orElseGet(() -> client.readWriteLock(name));
             return read ? both.readLock() : both.writeLock();

@@ -20,6 +20,7 @@ import io.holdfast.client.lock.ReadWriteLockInfo;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedReadWriteLock;
 import io.holdfast.server.remote.CommandFailedException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -111,6 +112,14 @@ abstract class ObjectSubcommand extends SessionSubcommand {
     /** Prints a text as it is, and any other value as JSON. */
     final int printValue(@Nullable Object value) {
         return print(value instanceof String text ? text : Json.write(value), value);
+    }
+
+    /** Refuses a text of the wrong length as wrong usage, before the command creates its object. */
+    final void requireBytes(String option, String text, int least, int most) {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes < least || bytes > most) {
+            throw usage(option + " has " + bytes + " bytes; use " + least + " to " + most);
+        }
     }
 
     final int timedOut(String problem) {

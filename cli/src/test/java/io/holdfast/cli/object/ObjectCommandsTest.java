@@ -258,6 +258,48 @@ class ObjectCommandsTest {
     }
 
     @Test
+    void wrongUsage_createsNoObject() {
+        assertThat(run("lock unused/a --lock-key=", "--", "true"))
+                .startsWith("2 ")
+                .contains("--lock-key has 0 bytes");
+        assertThat(run("lock unused/b --lease 0s", "--", "true"))
+                .startsWith("2 ")
+                .contains("--lease must");
+        assertThat(run("lock unused/c --lock-key k --read", "--", "true"))
+                .startsWith("2 ")
+                .contains("and --lock-key");
+        assertThat(run("throttle unused/d")).startsWith("2 ").contains("--rate creates it");
+        assertThat(run("throttle unused/e --rate 2 --permits 3"))
+                .startsWith("2 ")
+                .contains("which is 2");
+        assertThat(run("throttle unused/f --rate 0")).startsWith("2 ").contains("must be positive");
+        assertThat(client.objects("unused/")).isEmpty();
+    }
+
+    @Test
+    void throttle_takesPermitsFromTheBucketOfItsKey() {
+        play("""
+                throttle calls --rate 1 --per 1h --burst 3 --permits 2 | 0 ok
+                throttle calls --permits 2 --timeout 1m                | 75
+                throttle calls --timeout 0s                            | 0 ok
+                throttle calls --timeout 0s                            | 75
+                throttle calls --bucket other --permits 3              | 0 ok
+                throttle calls --burst 9                               | 2
+                throttle calls --rate 9                                | 1
+                """);
+    }
+
+    @Test
+    void launcher_letsEachCommandWithAProgramPassOnAllSignals() throws Exception {
+        String condition = Files.readString(Path.of("../bin/holdfast"))
+                .replaceFirst("(?s).*\n(if [^\n]*)\n[^\n]*--add-opens.*", "$1");
+        assertThat(HoldfastCommand.commandLine().getSubcommands().values())
+                .filteredOn(each -> each.getCommandSpec().usageMessage().showEndOfOptionsDelimiterInUsageHelp())
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(condition).startsWith("if ").contains(each.getCommandName()));
+    }
+
+    @Test
     void elect_runsTheCommandUntilItIsDeposed_andTheLeaderIsShown() throws Exception {
         assertThat(run("elect chair", "--", "sh", "-c", "test $HOLDFAST_LOCK_TOKEN -gt 0 && exit 9"))
                 .isEqualTo("9");

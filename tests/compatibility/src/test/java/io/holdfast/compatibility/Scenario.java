@@ -147,6 +147,8 @@ final class Scenario {
         commands.run("release doors --lock-key a --force");
         commands.run("lock catalog --read -- {folder}/no-such-program", 127);
         commands.run("elect chair -- {folder}/no-such-program", 127);
+        commands.run("throttle gateway --rate 1 --per 1h");
+        commands.run("throttle gateway --timeout 0s", 75);
         commands.run("ttl settings 1h");
         commands.run("ttl settings");
         commands.run("ttl settings --remove");
