@@ -30,6 +30,7 @@ import io.holdfast.client.internal.watch.Subscriptions;
 import io.holdfast.client.internal.watch.WatchSpec;
 import io.holdfast.client.internal.watch.Watches;
 import io.holdfast.client.lock.LockGroup;
+import io.holdfast.client.lock.SharedKeyLock;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.client.transaction.Attempt;
@@ -202,9 +203,13 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
      *
      * @return false if this client has no handle to the object, because it has a name, another client has created it,
      *     or the handle was already dropped
-     * @throws IllegalArgumentException if the object is in another cluster
+     * @throws IllegalArgumentException if the object is in another cluster, or is one key of a lock table
      */
     public boolean drop(SharedObject object) {
+        if (object instanceof SharedKeyLock) { // it has the id of its table
+            throw new IllegalArgumentException(object
+                    + " has no handle, and leaves nothing behind when it is free. Release it, or drop its table.");
+        }
         return ObjectOpener.drop(executor, executor.client().idOf(object));
     }
 

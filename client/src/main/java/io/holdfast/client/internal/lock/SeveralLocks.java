@@ -10,6 +10,7 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.step.Step;
 import io.holdfast.client.transaction.TransactionResult;
+import io.holdfast.protocol.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -81,6 +82,10 @@ public final class SeveralLocks {
     }
 
     private List<Step<LockHandle>> steps() {
+        if (locks.size() > Limits.TRANSACTION_STEPS) {
+            throw new IllegalArgumentException("tryLockAll takes at most " + Limits.TRANSACTION_STEPS + " locks, not "
+                    + locks.size() + " (transaction-steps). Use lockAll.");
+        }
         return locks.stream().map(lock -> lock.step().acquire()).toList();
     }
 

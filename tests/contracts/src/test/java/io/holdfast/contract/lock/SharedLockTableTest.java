@@ -20,6 +20,7 @@ import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -112,6 +113,22 @@ class SharedLockTableTest extends LockContract {
         assertThatThrownBy(lock::newCondition).hasMessageContaining("Use a lock with a name");
         assertThatThrownBy(() -> shared.client().dict(shared.name()).put("lock", lock))
                 .hasMessageContaining("Store its table and its key");
+        assertThatThrownBy(() -> shared.client().drop(lock)).hasMessageContaining("drop its table");
+        var many = IntStream.range(0, 129).mapToObj(i -> table.get("key" + i)).toList();
+        assertThatThrownBy(() -> shared.client().tryLockAll(many)).hasMessageContaining("Use lockAll");
+    }
+
+    @Test
+    void acquireAfterALoss_beginsANewHold_andTheOldHandleReportsTheLoss() throws Exception {
+        LockHandle lost = lock.acquire();
+        ofOther.get("key").forceRelease();
+
+        lock.lock();
+
+        assertThat(lock.getHoldCount()).isEqualTo(1);
+        lock.unlock();
+        assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
+        assertThatThrownBy(lost::release).isInstanceOf(LeaseLostException.class);
     }
 
     @Test
