@@ -100,8 +100,8 @@ const leaseOf = state => state.lease_nanos ? `, lease ends in ${duration(state.l
 const holdersOf = state => [
   ...state?.holder ? [[state.holder, `for ${duration(state.held_nanos)}${leaseOf(state)}`]] : [],
   ...(state?.keys ?? []).filter(each => each.state.held).map(each => [each.state.holder, `the key ${each.key}`]),
-  ...state?.writer?.held ? [[state.writer.holder, `the write lock for ${duration(state.writer.held_nanos)}`]] : [],
-  ...(state?.readers ?? []).map(each => [each.holder, `the read lock for ${duration(each.held_nanos)}`]),
+  ...state?.writer?.held ? [[state.writer.holder, `the write lock for ${duration(state.writer.held_nanos)}${leaseOf(state.writer)}`]] : [],
+  ...(state?.readers ?? []).map(each => [each.holder, `the read lock for ${duration(each.held_nanos)}${leaseOf(each)}`]),
   ...(state?.holders ?? []).map(each => [each.owner, `${count(each.permits)} permits`]),
   ...(state?.consumers ?? []).map(each => [each.owner, `${count(each.deliveries)} deliveries`]),
 ];
