@@ -52,7 +52,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void leadersCandidatesReadersAndLeases_end() {
+    void leadersCandidatesReadersKeysAndLeases_end() {
         script.play("""
                 a open E election            | a created
                 a election.campaign E 'a'    | a granted #2
@@ -62,16 +62,19 @@ class RestoredStateTest {
                 b lock.acquire RW            | -
                 a open R rlock               | a created
                 a rlock.acquire R lease=5s   | a granted #4 for 5000ms after 0ms
+                a open T lock_table          | a created
+                a lock_table.acquire T x     | a granted #5
                 """);
 
         restore();
 
         script.play("""
-                c election.campaign E 'c' 0 | c granted #5
-                c lock.acquire RW 0         | c granted #6
-                c rlock.acquire R 0         | c granted #7
+                c election.campaign E 'c' 0 | c granted #6
+                c lock.acquire RW 0         | c granted #7
+                c rlock.acquire R 0         | c granted #8
+                c lock_table.acquire T x 0  | c granted #9
                 tick 9s                     | -
-                c rlock.release R #7        | c ok
+                c rlock.release R #8        | c ok
                 """);
     }
 
