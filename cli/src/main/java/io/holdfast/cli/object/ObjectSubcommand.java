@@ -19,6 +19,7 @@ import io.holdfast.client.lock.ReadWriteLockInfo;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedReadWriteLock;
 import io.holdfast.server.remote.CommandFailedException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -114,6 +115,14 @@ abstract class ObjectSubcommand extends SessionSubcommand {
     static CommandFailedException wrongKind(String name, ObjectInfo found, String needed) {
         return new CommandFailedException("'" + name + "' has the kind "
                 + found.object().kind().name().toLowerCase(Locale.ROOT) + ", but this command needs " + needed);
+    }
+
+    /** Refuses a text of the wrong length as wrong usage, before the command creates its object. */
+    final void requireBytes(String option, String text, int least, int most) {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes < least || bytes > most) {
+            throw usage(option + " has " + bytes + " bytes; use " + least + " to " + most);
+        }
     }
 
     final int timedOut(String problem) {
