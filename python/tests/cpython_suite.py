@@ -50,6 +50,7 @@ def on_holdfast(*arguments):
 if __name__ == "__main__":
     if not os.environ.get("HOLDFAST_ENDPOINTS"):
         sys.exit("Set HOLDFAST_ENDPOINTS, or run: python nodes.py python cpython_suite.py")
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # or each of hundreds of children compiles the package again
     if len(sys.argv) == 1:
         # The tests mostly sleep, so the methods run side by side.
         sys.exit(any([process.wait() for process in list(map(on_holdfast, METHODS))]))

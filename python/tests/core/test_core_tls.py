@@ -11,6 +11,7 @@ from holdfast import errors
 from holdfast._core import pb
 from holdfast._core.settings import Settings
 from holdfast._core.wire import Route
+from holdfast.managers import Manager
 
 PASSWORD = "a pässword for tests"
 
@@ -72,3 +73,21 @@ def test_wrong_credentials_are_refused(secure, connect, login):
 def test_wrong_tls_setting_is_named(secure, connect, tls, cause):
     link = connect(secure.endpoints, tls=tls, connect_timeout=0.3)
     until(lambda: cause in str(pytest.raises(errors.ClusterUnavailableError, link.connect).value), seconds=30)
+
+
+def test_manager_shares_objects_with_the_rights_for_its_prefix(secure):
+    rights = pb.RIGHT_READ, pb.RIGHT_WRITE, pb.RIGHT_CREATE, pb.RIGHT_MANAGE
+    change(secure, add_role="python")
+    change(secure, grant={"name": "python", "grants": [pb.Grant(right=r, name="python/", prefix=True) for r in rights]})
+    change(secure, add_user={"name": "program", "add_roles": ["python"]})
+    token = change(secure, add_token={"user": "program", "ttl_millis": 3_600_000}).token
+    with Manager(endpoints=secure.endpoints, ca=secure.login["ca"], token=token) as manager:
+        queue, large = manager.Queue(), bytes(1_100_000)
+        sent = manager.Value("O", large), manager.Condition(), large
+        child = multiprocessing.get_context("spawn").Process(target=queue.put, args=[sent])
+        child.start()
+        value, condition, found = queue.get(timeout=120)
+        with condition:
+            assert not condition.wait(0)
+        assert value.value == found == large
+        child.join()
