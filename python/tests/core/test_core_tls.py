@@ -7,7 +7,7 @@ import pytest
 from commands import add, counter, item, number, opened, put, take
 from nodes import COMMAND, Cluster, admin, until
 
-from holdfast import errors
+from holdfast import Client, errors
 from holdfast._core import pb
 from holdfast._core.settings import Settings
 from holdfast._core.wire import Route
@@ -91,3 +91,12 @@ def test_manager_shares_objects_with_the_rights_for_its_prefix(secure):
             assert not condition.wait(0)
         assert value.value == found == large
         child.join()
+
+
+def test_client_and_its_watch_use_tls_and_a_token(secure, name):
+    token = change(secure, add_token={"user": "root", "ttl_millis": 3_600_000}).token
+    with Client(secure.endpoints, ca=secure.login["ca"], token=token, connect_timeout=60) as client:
+        value = client.value(name)
+        with value.watch() as watch:
+            value.set(7)
+            assert [each.value for each in watch.poll()] == [7]
