@@ -6,13 +6,16 @@
 The interpreter needs its package `test`, which Debian has in libpython3.11-testsuite.
 """
 
+import faulthandler
 import os
+import signal
 import subprocess
 import sys
 import unittest
 
 METHODS = ("fork", "spawn", "forkserver")
 CLASSES = ("WithManager", "TestSyncManagerTypes", "TestInitializers", "TestManagerExceptions")
+TEST_SECONDS = 300
 CUSTOM = "it registers custom classes, which Holdfast refuses"
 # docs/python-managers.md has the same list.
 NOT_APPLICABLE = {
@@ -28,6 +31,18 @@ if len(sys.argv) > 1:  # also in children, which unpickle the test classes from 
     _test_multiprocessing.install_tests_in_module_dict(globals(), sys.argv[1])
 
 
+class Result(unittest.TextTestResult):
+    """Ends the run if a test hangs, and so reports each failure at once."""
+
+    def startTest(self, test):
+        signal.alarm(TEST_SECONDS)
+        super().startTest(test)
+
+    def stopTest(self, test):
+        super().stopTest(test)
+        self.printErrorList(sys.argv[1], [each for each in self.failures + self.errors if each[0] is test])
+
+
 def run(method, part=""):
     suite = unittest.TestSuite()
     for name, tests in sorted(globals().items()):
@@ -35,7 +50,8 @@ def run(method, part=""):
             for test in unittest.defaultTestLoader.getTestCaseNames(tests):
                 if part in f"{name}.{test}" and f"{name}.{test}" not in NOT_APPLICABLE:
                     suite.addTest(tests(test))
-    result = unittest.TextTestRunner().run(suite)
+    faulthandler.register(signal.SIGALRM, chain=True)
+    result = unittest.TextTestRunner(resultclass=Result).run(suite)
     for test, reason in result.skipped:
         print(f"CPython skips {test.id()}: {reason}")
     failed, skipped = len(result.failures + result.errors), len(result.skipped)

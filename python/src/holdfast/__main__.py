@@ -7,8 +7,6 @@ import os
 import sys
 import types
 
-from holdfast.managers._takeover import install
-
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m holdfast")
@@ -25,7 +23,9 @@ def main() -> None:
             source = file.read()
     except OSError as error:
         run.error(f"{path} cannot be read: {error.strerror}")
-    install(options.auto_release)
+    from holdfast.managers._takeover import set_defaults  # replaces the standard managers
+
+    set_defaults(options.auto_release)
     sys.argv = options.program
     if not (sys.flags.isolated or getattr(sys.flags, "safe_path", False)):
         sys.path[0] = os.path.dirname(os.path.realpath(path))

@@ -135,7 +135,7 @@ def test_objects_outlive_their_creator_until_no_process_keeps_them(endpoints, li
     reader, writer = fork.Pipe()
 
     def create():
-        shared = Manager(endpoints=endpoints, keep=3).list([1])
+        shared = Manager(endpoints=endpoints, keep=6).list([1])
         writer.send(shared)
         signal.pause()
 
@@ -143,7 +143,7 @@ def test_objects_outlive_their_creator_until_no_process_keeps_them(endpoints, li
     shared = reader.recv()
     assert shared[:] == [1]
     creator.kill()
-    assert not shared._referent.anchor.ended.wait(4)
+    assert not shared._referent.anchor.ended.wait(7)
     assert shared[:] == [1]
     id = shared._referent.id
     del shared

@@ -53,13 +53,15 @@ def test_example_of_the_readme(endpoints, tmp_path):
     assert python(program, HOLDFAST_ENDPOINTS=endpoints).communicate() == ("{'runs': 4}\n", "")
 
 
-def test_run_reaches_children_and_passes_arguments_and_status(endpoints, tmp_path):
+def test_run_reaches_children_and_passes_arguments_and_status(endpoints, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)  # older fork servers find modules only there
     (tmp_path / "neighbour.py").write_text("from multiprocessing.managers import SyncManager")
     (tmp_path / "program.py").write_text("""
 import multiprocessing, sys, neighbour
 def report():
     print(neighbour.SyncManager.__module__.split(".")[0], *sys.argv[1:])
 if __name__ == "__main__":
+    multiprocessing.set_forkserver_preload(["__main__", "neighbour"])
     for method in "spawn", "forkserver":
         child = multiprocessing.get_context(method).Process(target=report)
         child.start()

@@ -69,7 +69,9 @@ class Anchor:
 
     def __init__(self, link: Link, cluster: str, place: Place) -> None:
         self.link, self.cluster, self.place = link, cluster, place
-        self.settings = dataclasses.replace(link.settings, cluster=cluster)
+        # A child that starts while there is no leader waits as long as its parent, which has a session.
+        patience = max(link.settings.connect_timeout, link.settings.ttl)
+        self.settings = link.settings = dataclasses.replace(link.settings, cluster=cluster, connect_timeout=patience)
         self.referents: weakref.WeakValueDictionary[int, Any] = weakref.WeakValueDictionary()
         self.managers: weakref.WeakSet[object] = weakref.WeakSet()
         self._node_use = _node.use(place.folder) if place.folder else None

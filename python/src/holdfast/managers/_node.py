@@ -39,7 +39,7 @@ def use(folder: str) -> BinaryIO | None:
 def settings(folder: str, options: dict[str, Any]) -> Settings:
     tls = Path(folder, "tls")
     files = {"ca": f"{tls}/ca.pem", "cert": f"{tls}/client-root.pem", "key": f"{tls}/client-root.key"}
-    return Settings((Path(folder, "endpoint").read_text(),), **{"connect_timeout": 30.0, **options, **files})
+    return Settings((Path(folder, "endpoint").read_text(),), **{"connect_timeout": 60.0, **options, **files})
 
 
 def marker(folder: str, name: str) -> Path:
