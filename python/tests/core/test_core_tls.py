@@ -7,10 +7,11 @@ import pytest
 from commands import add, counter, item, number, opened, put, take
 from nodes import COMMAND, Cluster, admin, until
 
-from holdfast import errors
+from holdfast import Client, errors
 from holdfast._core import pb
 from holdfast._core.settings import Settings
 from holdfast._core.wire import Route
+from holdfast.managers import Manager
 
 PASSWORD = "a pässword for tests"
 
@@ -72,3 +73,30 @@ def test_wrong_credentials_are_refused(secure, connect, login):
 def test_wrong_tls_setting_is_named(secure, connect, tls, cause):
     link = connect(secure.endpoints, tls=tls, connect_timeout=0.3)
     until(lambda: cause in str(pytest.raises(errors.ClusterUnavailableError, link.connect).value), seconds=30)
+
+
+def test_manager_shares_objects_with_the_rights_for_its_prefix(secure):
+    rights = pb.RIGHT_READ, pb.RIGHT_WRITE, pb.RIGHT_CREATE, pb.RIGHT_MANAGE
+    change(secure, add_role="python")
+    change(secure, grant={"name": "python", "grants": [pb.Grant(right=r, name="python/", prefix=True) for r in rights]})
+    change(secure, add_user={"name": "program", "add_roles": ["python"]})
+    token = change(secure, add_token={"user": "program", "ttl_millis": 3_600_000}).token
+    with Manager(endpoints=secure.endpoints, ca=secure.login["ca"], token=token) as manager:
+        queue, large = manager.Queue(), bytes(1_100_000)
+        sent = manager.Value("O", large), manager.Condition(), large
+        child = multiprocessing.get_context("spawn").Process(target=queue.put, args=[sent])
+        child.start()
+        value, condition, found = queue.get(timeout=120)
+        with condition:
+            assert not condition.wait(0)
+        assert value.value == found == large
+        child.join()
+
+
+def test_client_and_its_watch_use_tls_and_a_token(secure, name):
+    token = change(secure, add_token={"user": "root", "ttl_millis": 3_600_000}).token
+    with Client(secure.endpoints, ca=secure.login["ca"], token=token, connect_timeout=60) as client:
+        value = client.value(name)
+        with value.watch() as watch:
+            value.set(7)
+            assert [each.value for each in watch.poll()] == [7]
