@@ -63,7 +63,7 @@ def test_killed_holder_loses_its_lock_although_its_child_runs(connect, endpoints
     with ours:
         forked(holder)
         ours.recv()
-        until(lambda: try_acquire(link, lock), seconds=30)
+        until(lambda: try_acquire(link, lock))
 
 
 def test_held_gil_loses_only_a_session_with_a_shorter_ttl(link, connect, endpoints, name):

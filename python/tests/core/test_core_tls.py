@@ -72,7 +72,7 @@ def test_wrong_credentials_are_refused(secure, connect, login):
 @pytest.mark.parametrize(("tls", "cause"), [(True, "certificate verify failed"), (False, "TLS")])
 def test_wrong_tls_setting_is_named(secure, connect, tls, cause):
     link = connect(secure.endpoints, tls=tls, connect_timeout=0.3)
-    until(lambda: cause in str(pytest.raises(errors.ClusterUnavailableError, link.connect).value), seconds=30)
+    until(lambda: cause in str(pytest.raises(errors.ClusterUnavailableError, link.connect).value))
 
 
 def test_manager_shares_objects_with_the_rights_for_its_prefix(secure):
