@@ -68,8 +68,8 @@ if __name__ == "__main__":
         sys.exit("Set HOLDFAST_ENDPOINTS, or run: python nodes.py python cpython_suite.py")
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # or each of hundreds of children compiles the package again
     if len(sys.argv) == 1:
-        # The tests mostly sleep, so the methods run side by side.
-        sys.exit(any([process.wait() for process in list(map(on_holdfast, METHODS))]))
+        # One at a time, because some tests allow only half a second for a call.
+        sys.exit(any([on_holdfast(method).wait() for method in METHODS]))
     if not _test_multiprocessing.BaseManager.__module__.startswith("holdfast"):
         sys.exit(on_holdfast(*sys.argv[1:]).wait())
     sys.exit(not run(*sys.argv[1:]))
