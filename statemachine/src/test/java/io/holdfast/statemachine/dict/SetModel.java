@@ -139,10 +139,11 @@ final class SetModel extends ObjectModel {
     @Override
     public void checkAnswer(Query query, Answer answer, WorldModel world) {
         SetQuery question = query.getSet();
-        boolean isRight = question.hasContains()
-                        && CanonicalText.isBadKey(question.getContains().getElement())
+        boolean isBad = question.hasContains()
+                && CanonicalText.isBadKey(question.getContains().getElement());
+        boolean isRight = isBad
                 ? answer.getRefused().getCode() == RefusalCode.INVALID_ARGUMENT
-                : answer.hasSet() && answer.getSet().getVersion() == version && isRight(question, answer.getSet());
+                : (answer.hasSet() && answer.getSet().getVersion() == version && isRight(question, answer.getSet()));
         unless(isRight, Invariant.SEMANTICS, "set %s: %s to %s", id, answer, query);
     }
 

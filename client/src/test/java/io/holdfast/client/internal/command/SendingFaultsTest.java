@@ -9,6 +9,7 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.holdfast.client.FakeCluster;
+import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.session.SessionKeeper;
@@ -169,7 +170,7 @@ class SendingFaultsTest {
     }
 
     private static SharedValue<Long> counter(CommandExecutor executor) {
-        return RemoteValue.open(new ObjectOpener(executor, "counter"), Typecode.INT64, 0L);
+        return RemoteValue.open(new ObjectOpener(executor, "counter"), Typecode.INT64, DynamicCodec.plain(), 0L);
     }
 
     @Test

@@ -136,7 +136,7 @@ class SharedSetTest {
         try (Watch<Long, Void> watch = set.changes().after(start.revision()).watch()) {
             for (String expected : List.of("PUT 2 null", "REMOVED 1 null", "CLEARED null null")) {
                 assertThat(watch.take().changes())
-                        .map(each -> each.type() + " " + each.key() + " " + each.value())
+                        .map(each -> each.type() + " " + each.key() + " " + (each.value() == null ? "null" : "a value"))
                         .containsExactly(expected);
             }
         }
