@@ -55,6 +55,7 @@ public final class World {
 
     private static final int STEP_BYTES = 40_000;
     private static final int FEW_CANDIDATES = 6;
+    private static final int FEW_ITEMS = 12;
 
     /** Tables that have rows while work is left for later entries. */
     private static final List<Table<?>> UNFINISHED =
@@ -151,14 +152,21 @@ public final class World {
         return meta.getNextEnding() == 0 && meta.getNextServed() == 0;
     }
 
+    /** Returns whether each task of the entry must be complete at its end. Items share the budget equally. */
+    private boolean hasWorkForAll(LogEntry entry) {
+        return entry.getWork() == 0
+                && unapplied.size() + entry.getItemsCount() <= FEW_ITEMS
+                && areListsShort(entry)
+                && areCandidatesFew(entry)
+                && beginsWithTheFirstTasks();
+    }
+
     private void step(LogEntry entry) {
         long index = kernel.appliedIndex() + 1;
         ApplyResult applied;
         asked.clear();
         revisions.clear();
-        places = new EntryProgress(
-                entry.getWork() == 0 && areListsShort(entry) && areCandidatesFew(entry) && beginsWithTheFirstTasks(),
-                this::checkAsked);
+        places = new EntryProgress(hasWorkForAll(entry), this::checkAsked);
         try {
             applied = kernel.apply(index, world.term, entry, listener());
         } catch (Violation violation) {
