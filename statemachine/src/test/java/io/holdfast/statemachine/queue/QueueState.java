@@ -277,7 +277,7 @@ abstract class QueueState extends ObjectModel {
 
     @Override
     public boolean isUnserved(WorldModel world) {
-        return next() != null;
+        return !queue.isEmpty() && next() != null;
     }
 
     @Override

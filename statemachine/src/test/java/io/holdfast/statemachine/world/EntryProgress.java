@@ -5,11 +5,13 @@ import io.holdfast.statemachine.store.View;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Progress of the kernel at each position of one entry. Nothing is recorded if the entry has work for everything. */
 final class EntryProgress {
     private final boolean hasWorkForAll;
+    private final Supplier<ProgressSnapshot> current;
     private final LongConsumer asked;
     /** Progress by the number of items, of all entries, that were applied. */
     private final Map<Long, ProgressSnapshot> items = new HashMap<>();
@@ -23,10 +25,12 @@ final class EntryProgress {
      * Creates the progress of an entry.
      *
      * @param hasWorkForAll whether the budget suffices for all work that a world can have
+     * @param current returns the progress at the position that the kernel has reached
      * @param asked called with the number of applied items at each position
      */
-    EntryProgress(boolean hasWorkForAll, LongConsumer asked) {
+    EntryProgress(boolean hasWorkForAll, Supplier<ProgressSnapshot> current, LongConsumer asked) {
         this.hasWorkForAll = hasWorkForAll;
+        this.current = current;
         this.asked = asked;
     }
 
@@ -35,30 +39,30 @@ final class EntryProgress {
     }
 
     /** Called when the kernel has fired timers, and continues to end sessions. */
-    void timersFired(View view) {
-        afterTimers = afterTimers == null ? note(view) : afterTimers;
+    void timersFired() {
+        afterTimers = afterTimers == null ? note() : afterTimers;
     }
 
     /** Called when the kernel has continued to end sessions, and serves waiters. */
-    void endsDone(View view) {
-        afterEnds = afterEnds == null ? note(view) : afterEnds;
+    void endsDone() {
+        afterEnds = afterEnds == null ? note() : afterEnds;
         afterTimers = afterTimers == null ? afterEnds : afterTimers;
     }
 
     /** Called when that number of items is applied. Phases that the entry has skipped share this snapshot. */
-    void applied(long count, View view) {
-        ProgressSnapshot now = items.computeIfAbsent(count, unused -> note(view));
+    void applied(long count) {
+        ProgressSnapshot now = items.computeIfAbsent(count, unused -> note());
         beforeItems = beforeItems == null ? now : beforeItems;
         afterEnds = afterEnds == null ? now : afterEnds;
         afterTimers = afterTimers == null ? now : afterTimers;
     }
 
-    void end(View view) {
-        atEnd = note(view);
+    void end(View after) {
+        atEnd = hasWorkForAll ? null : new ProgressSnapshot(() -> after);
     }
 
-    private @Nullable ProgressSnapshot note(View view) {
-        return hasWorkForAll ? null : new ProgressSnapshot(view);
+    private @Nullable ProgressSnapshot note() {
+        return hasWorkForAll ? null : current.get();
     }
 
     @Nullable

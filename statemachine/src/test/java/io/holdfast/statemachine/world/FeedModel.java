@@ -36,11 +36,16 @@ final class FeedModel {
     }
 
     static boolean covers(Feed feed, String name) {
-        return name.equals(feed.getName()) || (feed.getPrefix() && name.indexOf(feed.getName()) == 0);
+        return name.equals(feed.getName()) || (feed.getPrefix() && name.startsWith(feed.getName()));
     }
 
     boolean covers(String name) {
-        return since.keySet().stream().anyMatch(feed -> covers(feed, name));
+        for (Feed feed : since.keySet()) {
+            if (covers(feed, name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void subscribe(Feed feed) {

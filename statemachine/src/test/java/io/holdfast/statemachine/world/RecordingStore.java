@@ -30,6 +30,11 @@ final class RecordingStore implements Store {
             .toList();
 
     final MemoryStore rows;
+
+    /** The rows at the last {@link #forget}. */
+    final MemoryStore before;
+
+    private final List<Change> written = new ArrayList<>();
     final TreeSet<Long> touchedSessions = new TreeSet<>();
     final TreeSet<Long> touchedObjects = new TreeSet<>();
     final List<Reply> touchedReplies = new ArrayList<>();
@@ -42,13 +47,13 @@ final class RecordingStore implements Store {
     private Runnable onEnds = () -> {};
 
     private Runnable onServed = () -> {};
-    private boolean isTelling;
 
     /** Key of an outcome. */
     record Reply(long session, long sequence) {}
 
     RecordingStore(MemoryStore rows) {
         this.rows = rows;
+        this.before = rows.copy();
     }
 
     /** Sets callbacks for the time when the kernel reads SESSION_ENDS, and when it reads SERVED. */
@@ -81,21 +86,16 @@ final class RecordingStore implements Store {
             }
         }
         rows.write(changes);
+        written.addAll(changes);
     }
 
     static long number(Change change, int place) {
         return ByteBuffer.wrap(change.key()).getLong(1 + 8 * place);
     }
 
-    private void tell(Runnable listener) {
-        if (!isTelling) { // otherwise the callback itself reads the rows
-            isTelling = true;
-            listener.run();
-            isTelling = false;
-        }
-    }
-
     void forget() {
+        before.write(written);
+        written.clear();
         touchedSessions.clear();
         touchedObjects.clear();
         touchedReplies.clear();
@@ -110,9 +110,9 @@ final class RecordingStore implements Store {
     @Override
     public RowIterator scan(byte[] from, byte[] to) {
         if (from[0] == ENDS) {
-            tell(onEnds);
+            onEnds.run();
         } else if (from[0] == SERVED) {
-            tell(onServed);
+            onServed.run();
         }
         return rows.scan(from, to);
     }

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.core.ApplyResult.Completion;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -129,6 +130,9 @@ final class ServingModel {
 
     /** Serves the remaining objects in the order of their ids, as far as the kernel did in this part of the entry. */
     void resume() {
+        if (deleted.isEmpty() && areServed(world.objects()) && areServed(world.keys.all())) {
+            return;
+        }
         TreeSet<Long> ids = new TreeSet<>(world.objects.keySet());
         ids.addAll(deleted.keySet());
         world.keys.all().forEach(key -> ids.add(key.id));
@@ -138,6 +142,15 @@ final class ServingModel {
                 resume(object);
             }
         }
+    }
+
+    private boolean areServed(Collection<ObjectModel> objects) {
+        for (ObjectModel object : objects) {
+            if (object.isUnserved(world)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Refuses the waiters of a deleted object, in the order of their tickets. */

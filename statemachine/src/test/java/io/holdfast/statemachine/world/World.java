@@ -77,7 +77,7 @@ public final class World {
     private final RecordingStore store = new RecordingStore(new MemoryStore());
     private final Kernel kernel = new Kernel(store);
     private Replica follower;
-    private EntryProgress places = new EntryProgress(true, count -> {});
+    private EntryProgress places = new EntryProgress(true, this::progress, count -> {});
     private long received;
     private @Nullable FaultLog faults;
 
@@ -89,7 +89,7 @@ public final class World {
         traffic = new TrafficGenerator(random, world, KindChoice.of(seed));
         watchers = new Watchers(new SeededRandom(seed), world.feeds);
         follower = new Replica(log, new MemoryStore(), new SeededRandom(seed));
-        store.onLook(() -> places.timersFired(look()), () -> places.endsDone(look()));
+        store.onLook(() -> places.timersFired(), () -> places.endsDone());
     }
 
     /** Runs that number of steps, and ends the world. Throws a {@link Violation} if an invariant is violated. */
@@ -166,7 +166,7 @@ public final class World {
         ApplyResult applied;
         asked.clear();
         revisions.clear();
-        places = new EntryProgress(hasWorkForAll(entry), this::checkAsked);
+        places = new EntryProgress(hasWorkForAll(entry), this::progress, this::checkAsked);
         try {
             applied = kernel.apply(index, world.term, entry, listener());
         } catch (Violation violation) {
@@ -239,15 +239,15 @@ public final class World {
     }
 
     /** Returns the rows of the current entry. Reads from it do not count as work. */
-    private View look() {
-        return new UncountedView((Rows) kernel.view());
+    private ProgressSnapshot progress() {
+        return new ProgressSnapshot(((Rows) kernel.view()).copy(store.before));
     }
 
     /** Returns a listener that queries the state at each position of an entry. */
     private ApplyListener listener() {
         long first = received;
         return (position, context) -> {
-            places.applied(first + position, context.view());
+            places.applied(first + position);
             revisions.put(first + position, context.revision());
             ask(first + position, context);
         };
