@@ -189,7 +189,7 @@ public final class World {
                 "log time is %s, not %s",
                 kernel.logTime(),
                 world.now());
-        checkBound(entry, STEP_ROWS + rowsOfDeliveries(entry, applied));
+        checkBound(entry, STEP_ROWS + rowsOfLastItem(entry, applied));
         rowsCheck.touched(store);
         unless(
                 world.waits.alarms.isEmpty()
@@ -271,10 +271,10 @@ public final class World {
     }
 
     /**
-     * Returns the rows of the deliveries that the last applied item names. One step acknowledges or returns all of
-     * them, and only the last item of an entry may exceed the budget.
+     * Returns the rows of the values and deliveries that the last applied item names. One step handles all of them, and
+     * only the last item of an entry may exceed the budget.
      */
-    private int rowsOfDeliveries(LogEntry entry, ApplyResult applied) {
+    private int rowsOfLastItem(LogEntry entry, ApplyResult applied) {
         unapplied.addAll(entry.getItemsList());
         Command last = Command.getDefaultInstance();
         while (unapplied.size() > applied.backlog()) {
@@ -288,6 +288,7 @@ public final class World {
         Transaction transaction = command.getTransaction();
         return command.getQueue().getAck().getIdsCount()
                 + 2 * command.getQueue().getNack().getIdsCount()
+                + command.getQueue().getPut().getValuesCount()
                 + Stream.concat(transaction.getThenList().stream(), transaction.getOtherwiseList().stream())
                         .mapToInt(step -> STEP_ROWS + furtherRows(step.getCommand()))
                         .sum();
