@@ -52,11 +52,15 @@ final class QueryHandler {
         return policy.get();
     }
 
-    /** Answers the query from the state of the context. */
-    Answer answer(ReadContext context, Query query, Caller caller) {
-        QueryCheck check = new QueryCheck(
+    QueryCheck check(ReadContext context, Caller caller) {
+        return new QueryCheck(
                 new ObjectRights(policy.get(), context.view(), caller),
                 kind -> kinds.of(kind).inspectsValues());
+    }
+
+    /** Answers the query from the state of the context. */
+    Answer answer(ReadContext context, Query query, Caller caller) {
+        QueryCheck check = check(context, caller);
         Call<ReadContext, Answer.Builder> call = kinds.describe(query);
         Refusal denied = check.refusal(query, call);
         if (denied != null) {
@@ -143,8 +147,7 @@ final class QueryHandler {
     }
 
     /** Reads only the visible ranges. A filter after the scan would reveal a hidden name as the end of a page. */
-    private static List<View.Row<NameRow>> scan(
-            View view, List<QueryCheck.NameRange> ranges, Key from, Key to, int limit) {
+    static List<View.Row<NameRow>> scan(View view, List<QueryCheck.NameRange> ranges, Key from, Key to, int limit) {
         List<View.Row<NameRow>> rows = new ArrayList<>();
         Key next = from;
         for (QueryCheck.NameRange range : ranges) {
@@ -158,7 +161,7 @@ final class QueryHandler {
         return rows;
     }
 
-    private static Key max(Key one, Key other) {
+    static Key max(Key one, Key other) {
         return one.compareTo(other) < 0 ? other : one;
     }
 }

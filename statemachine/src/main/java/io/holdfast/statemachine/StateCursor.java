@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,16 @@ public final class StateCursor implements AutoCloseable {
     /** Answers a query from the state; refuses it with CURSOR_LOST if the cursor is closed. */
     public synchronized Answer answer(Query query, Caller caller) {
         return closed ? QueryRefusals.cursorLost().build() : queries.answer(context(), query, caller);
+    }
+
+    /**
+     * Passes the state to a function, as a caller may see it. The view is valid until the function returns.
+     *
+     * @throws IllegalStateException if the cursor is closed
+     */
+    public synchronized <T> T readAs(Caller caller, Function<OperatorView, T> reading) {
+        requireOpen();
+        return reading.apply(new OperatorView(context(), queries, caller));
     }
 
     /** Returns the cluster version of the state. */

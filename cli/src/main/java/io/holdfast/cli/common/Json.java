@@ -13,6 +13,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.holdfast.client.object.SharedObject;
 import io.holdfast.protocol.text.Printable;
+import io.holdfast.protocol.text.Reals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;

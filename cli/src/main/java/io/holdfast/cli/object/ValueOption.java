@@ -2,9 +2,9 @@
 package io.holdfast.cli.object;
 
 import io.holdfast.cli.common.Json;
-import io.holdfast.cli.common.Reals;
 import io.holdfast.cli.common.StandardStreams;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.protocol.text.Reals;
 import io.holdfast.protocol.text.TextInput;
 import java.math.BigInteger;
 import java.nio.file.Path;

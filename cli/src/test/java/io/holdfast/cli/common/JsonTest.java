@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.protocol.text.Printable;
+import io.holdfast.protocol.text.Reals;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.EndSessionResponse;
 import io.holdfast.protocol.v1.GetUsageRequest;
 import io.holdfast.protocol.v1.Guard;
@@ -21,6 +22,7 @@ import io.holdfast.protocol.v1.SessionPage;
 import io.holdfast.protocol.v1.SnapshotTaken;
 import io.holdfast.protocol.v1.Token;
 import io.holdfast.protocol.v1.UsageReport;
+import io.holdfast.server.access.Credentials;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.config.NodeConfig;
@@ -31,6 +33,8 @@ import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.UserRequest;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +70,8 @@ public final class NodeOperations {
                 .orElseThrow(() -> new IOException("this node has not joined the cluster yet: " + node.notReady()));
     }
 
-    RaftNode leader() throws IOException {
+    /** Returns the member of the Raft group, if it leads. */
+    public RaftNode leader() throws IOException {
         RaftNode now = raft();
         if (gateway.leaderTerm() == null) {
             NotLeader hint = node.hint();
@@ -84,6 +89,11 @@ public final class NodeOperations {
                 .addAllCertificates(security.tls().status())
                 .setAuthenticationEnabled(security.policy().get().isEnabled())
                 .build();
+    }
+
+    /** Returns an upper bound on the staleness of the state; empty if this node has not caught up yet. */
+    public OptionalLong stalenessNanos() {
+        return node.raft().map(raft -> raft.staleness().nanos()).orElse(OptionalLong.empty());
     }
 
     /** Takes a snapshot on this node. */
@@ -119,6 +129,12 @@ public final class NodeOperations {
                 .join();
     }
 
+    /** Runs a command with the rights of a caller. Returns empty if its outcome is not known. */
+    public Optional<Outcome> run(Credentials caller, Command command) throws IOException {
+        leader();
+        return gateway.service().runAlone(caller, command);
+    }
+
     AccessChanged changeAccess(long user, AccessChange change) throws IOException {
         leader();
         if (UnknownFields.areIn(change)) { // all nodes would stop at its entry
@@ -151,11 +167,13 @@ public final class NodeOperations {
         return Status.PERMISSION_DENIED.withDescription(detail);
     }
 
-    UsageReport usage(long user, GetUsageRequest request) throws IOException {
+    /** Returns the overview that a user may see, or the usage of a prefix whose right the caller has checked. */
+    public UsageReport usage(long user, GetUsageRequest request) throws IOException {
         return new UsageAdministration(raft(), gateway).report(security.policy().get(), user, request);
     }
 
-    AccessRules access() {
+    /** Returns the users, roles and tokens, without secrets. */
+    public AccessRules access() {
         AccessRules.Builder rules = security.policy().get().rules().toBuilder();
         rules.getUsersBuilderList()
                 .forEach(user -> user.setPasswordHash(user.getPasswordHash().isEmpty() ? "" : "set"));

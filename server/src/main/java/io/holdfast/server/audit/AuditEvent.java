@@ -32,10 +32,10 @@ public record AuditEvent(Instant time, String user, String address, String actio
         /** The action has failed, or its result is not known. */
         FAILED,
 
-        /** The cluster has deleted a name, or has executed a forced release. */
+        /** The cluster has executed a deletion, a forced release, or a change in the console. */
         ACCEPTED,
 
-        /** The leader has admitted a deletion or a forced release, and has not found its outcome. */
+        /** The leader has admitted such an action, and has not found its outcome. */
         UNKNOWN,
 
         /** The certificate, the credentials or the rights did not suffice. */

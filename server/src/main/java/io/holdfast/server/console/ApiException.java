@@ -5,6 +5,9 @@ import io.holdfast.protocol.v1.Refusal;
 
 /** Thrown if the API does not answer a request. The message is for the caller. */
 final class ApiException extends RuntimeException {
+    /** Status of an action that may have taken effect or not. */
+    static final int OUTCOME_UNKNOWN = 504;
+
     private static final long serialVersionUID = 1L;
 
     /** Status of the response. */
@@ -13,6 +16,15 @@ final class ApiException extends RuntimeException {
     ApiException(int status, String message) {
         super(message, null, false, false);
         this.status = status;
+    }
+
+    /** Returns the exception for a request whose keys, values or positions the caller has chosen. */
+    static ApiException ofInput(Refusal refusal) {
+        return switch (refusal.getCode()) {
+            case INVALID_ARGUMENT, WRONG_TYPE, OUT_OF_RANGE, TOO_LARGE, OBJECT_MISMATCH ->
+                new ApiException(400, refusal.getDetail());
+            default -> of(refusal);
+        };
     }
 
     static ApiException of(Refusal refusal) {

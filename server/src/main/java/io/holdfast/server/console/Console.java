@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.io.Resources;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.holdfast.protocol.text.Printable;
+import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.Problem;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.server.admin.NodeOperations;
@@ -19,13 +17,14 @@ import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.http.WebRequest;
 import io.holdfast.server.http.WebResponse;
 import io.holdfast.server.http.WebThreads;
+import io.holdfast.statemachine.RefusedReadException;
 import io.holdfast.statemachine.access.Policy;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,25 +39,29 @@ public final class Console implements HttpPort.Handler {
     private static final String CONFIRMATION = "Holdfast-Confirm";
 
     private static final Pattern LOCAL_HOST = Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d+)?");
-    private static final Map<String, String> TYPES = Map.of(
-            "index.html", "text/html",
-            "console.css", "text/css",
-            "icon.svg", "image/svg+xml",
-            "console.js", "text/javascript",
-            "elements.js", "text/javascript",
-            "pages.js", "text/javascript");
 
     private final NodeSecurity security;
     private final Map<String, ApiRoutes.Route> routes;
     private final boolean isLoopback;
     private final WebThreads reads = new WebThreads("http-console", 2);
+    private final WebThreads searches = new WebThreads("http-searches", 1);
     private final WebThreads actions = new WebThreads("http-actions", 2);
 
-    /** Creates the console of a node. */
-    public Console(NodeConfig config, NodeOperations operations, PeerDiscovery peers, NodeSecurity security)
+    /**
+     * Creates the console of a node.
+     *
+     * @param watches returns the number of open watches of a feed
+     */
+    public Console(
+            NodeConfig config,
+            NodeOperations operations,
+            PeerDiscovery peers,
+            NodeSecurity security,
+            Samples samples,
+            ToIntFunction<Feed> watches)
             throws UnknownHostException {
         this.security = security;
-        this.routes = new ApiRoutes(config, operations, peers, security).all();
+        this.routes = new ApiRoutes(config, operations, peers, security, samples, watches).all();
         this.isLoopback = config.self().http().isLoopback();
     }
 
@@ -75,20 +78,7 @@ public final class Console implements HttpPort.Handler {
         if (path.startsWith(API)) {
             return api(request, path.substring(API.length()), policy);
         }
-        String name = path.equals("/") ? "index.html" : path.replaceFirst("^/", "");
-        String type = TYPES.get(name);
-        return type == null ? refuse(404, "There is no such page.") : reads.run(() -> file(name, type));
-    }
-
-    private static WebResponse file(String name, String type) {
-        try {
-            return new WebResponse(
-                    200,
-                    type + "; charset=utf-8",
-                    Resources.toString(Resources.getResource(Console.class, name), UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return reads.run(() -> ConsoleFiles.find(path).orElseGet(() -> problem(404, "There is no such page.")));
     }
 
     private CompletableFuture<WebResponse> api(WebRequest request, String name, Policy policy) {
@@ -103,10 +93,10 @@ public final class Console implements HttpPort.Handler {
         if (isAction && !request.header(CONFIRMATION).equals("yes")) {
             return refuse(428, "An action needs the header '" + CONFIRMATION + ": yes'.");
         }
+        WebThreads threads = isAction ? actions : ApiRoutes.SEARCHES.contains(name) ? searches : reads;
         return security.authenticator()
                 .authenticate(request.credentials(), policy)
-                .thenCompose(login -> (isAction ? actions : reads)
-                        .run(login.user(), () -> answer(name, route, new ApiCall(request, login))))
+                .thenCompose(login -> threads.run(login.user(), () -> answer(name, route, new ApiCall(request, login))))
                 .exceptionally(failure -> WebResponse.refused(failure, Console::problem));
     }
 
@@ -122,6 +112,8 @@ public final class Console implements HttpPort.Handler {
             return response;
         } catch (ApiException e) {
             failure = e;
+        } catch (RefusedReadException e) {
+            failure = ApiException.ofInput(e.refusal());
         } catch (IOException
                 | CompletionException
                 | IllegalStateException
@@ -133,6 +125,8 @@ public final class Console implements HttpPort.Handler {
         String detail = String.valueOf(failure.getMessage());
         if (failure.status == 403) {
             audit(name, route, call, AuditEvent.Outcome.REFUSED, ": " + detail);
+        } else if (failure.status == ApiException.OUTCOME_UNKNOWN) {
+            audit(name, route, call, AuditEvent.Outcome.UNKNOWN, "");
         } else if (route.needsAdmin()) {
             audit(name, route, call, AuditEvent.Outcome.FAILED, ": " + detail);
         }

@@ -49,6 +49,9 @@ import org.slf4j.LoggerFactory;
  * in the configuration.
  */
 public final class PeerDiscovery implements AutoCloseable {
+    /** Reason in the status of a node that runs, but has refused the credentials. */
+    public static final String STATUS_REFUSED = "shows its status only for a password or a token";
+
     private static final Logger LOG = LoggerFactory.getLogger(PeerDiscovery.class);
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
@@ -161,7 +164,7 @@ public final class PeerDiscovery implements AutoCloseable {
             boolean isRefused = Status.fromThrowable(e).getCode() == Status.Code.UNAUTHENTICATED;
             return NodeStatus.newBuilder()
                     .setNode(node)
-                    .setNotReady(isRefused ? "shows its status only for a password or a token" : "does not respond")
+                    .setNotReady(isRefused ? STATUS_REFUSED : "does not respond")
                     .build();
         }
     }

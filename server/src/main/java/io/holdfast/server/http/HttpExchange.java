@@ -3,6 +3,7 @@ package io.holdfast.server.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -10,14 +11,20 @@ import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.TooLongFrameException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.tls.PortTls;
+import java.io.ByteArrayOutputStream;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +39,9 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     /** Maximum time for receiving the request, and for sending the response. */
     static final int SECONDS = 10;
 
+    /** Maximum size of a form in the body of a request. */
+    private static final int FORM_BYTES = 64 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
 
     /** Allows only the node's own files, no inline scripts, and no frames around the console. */
@@ -43,6 +53,8 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     private final Runnable onRequest;
     private @Nullable X509Certificate certificate;
     private @Nullable Future<?> deadline;
+    private final ByteArrayOutputStream form = new ByteArrayOutputStream();
+    private @Nullable HttpRequest head;
     private boolean requested;
 
     /** @param onRequest runs when the request has arrived */
@@ -77,8 +89,20 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
-        if (requested || !(message instanceof HttpRequest request)) {
-            return; // no request has a body
+        if (message instanceof HttpRequest first) {
+            head = first;
+        }
+        HttpRequest request = head;
+        if (requested || request == null) {
+            return;
+        }
+        if (message instanceof HttpContent part && form.size() <= FORM_BYTES) {
+            form.writeBytes(ByteBufUtil.getBytes(part.content()));
+        }
+        if (message.decoderResult().isFailure()) {
+            request.setDecoderResult(message.decoderResult());
+        } else if (hasForm(request) && !(message instanceof LastHttpContent)) {
+            return; // also reads a form that is too large, because unread data would reset the connection
         }
         requested = true;
         onRequest.run();
@@ -91,6 +115,11 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
                 .thenAcceptAsync(response -> send(context, response), context.executor());
     }
 
+    private static boolean hasForm(HttpRequest request) {
+        return request.method().name().equals("POST")
+                && request.headers().get("Content-Type", "").startsWith("application/x-www-form-urlencoded");
+    }
+
     private CompletableFuture<WebResponse> answer(HttpRequest request, String address) {
         Throwable malformed = request.decoderResult().cause();
         if (malformed instanceof TooLongFrameException) {
@@ -99,18 +128,24 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         if (malformed != null) {
             return refuse(400, "The request is not HTTP/1.1.");
         }
+        if (form.size() > FORM_BYTES) {
+            return refuse(413, "The form exceeds " + FORM_BYTES + " bytes.");
+        }
         UnaryOperator<String> headers = name -> request.headers().get(name, "");
         WebRequest parsed;
         try {
             QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+            Map<String, List<String>> parameters =
+                    new HashMap<>(new QueryStringDecoder(form.toString(UTF_8), false).parameters());
+            parameters.putAll(uri.parameters());
             parsed = new WebRequest(
                     request.method().name(),
                     uri.path(),
-                    uri.parameters(),
+                    parameters,
                     headers,
                     new Credentials(headers.apply("Authorization"), certificate, address));
         } catch (IllegalArgumentException e) {
-            return refuse(400, "The URL has an invalid escape sequence.");
+            return refuse(400, "The URL or the form has an invalid escape sequence.");
         }
         return handler.handle(parsed);
     }

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * Request at the HTTP port.
  *
  * @param path the decoded path, without the query
- * @param parameters the values of the query, by name
+ * @param parameters the values of the query and of a form in the body, by name
  * @param headers returns the value of a header; empty if there is none
  */
 public record WebRequest(

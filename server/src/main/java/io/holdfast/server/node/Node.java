@@ -13,6 +13,7 @@ import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.console.Console;
+import io.holdfast.server.console.Samples;
 import io.holdfast.server.discovery.ClusterBootstrap;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.discovery.VersionAgreement;
@@ -53,9 +54,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Node of a cluster. Creates the parts of the node, starts them in the order of their dependencies, and closes them.
- */
+/** Node of a cluster. Creates its parts, starts them in the order of their dependencies, and closes them. */
 public final class Node implements AutoCloseable {
     /** Exit code of a node that has stopped itself. */
     public static final int FATAL_EXIT_CODE = 70;
@@ -73,6 +72,7 @@ public final class Node implements AutoCloseable {
     private final MemberDisks memberDisks;
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final GatewayMetrics gatewayMetrics = new GatewayMetrics(metrics);
+    private final Samples samples = new Samples(metrics);
     private final NodeSecurity security;
     private final Gateway gateway;
     private final Watches watches;
@@ -168,14 +168,14 @@ public final class Node implements AutoCloseable {
                     (type, login) -> nodeMetrics.scrape(type, security.policy().get(), login.user()),
                     caller -> security.authenticator()
                             .authenticate(caller, security.policy().get()),
-                    new Console(config, operations, peers, security));
+                    new Console(config, operations, peers, security, samples, watches::countOf));
             http = new HttpPort(self.http(), security.tls().http(), gatewayMetrics.limits(), pages);
         } catch (IOException e) {
             throw portInUse("http", self.http().toString(), e);
         }
-        Thread thread = NodeThreads.create("joining-" + self.name(), this::join);
-        joining = thread;
-        thread.start();
+        samples.start(self.name(), operations::status);
+        joining = NodeThreads.create("joining-" + self.name(), this::join);
+        joining.start();
     }
 
     private NodeStartException portInUse(String which, String address, IOException cause) {
@@ -349,6 +349,7 @@ public final class Node implements AutoCloseable {
         if (http != null) {
             http.close();
         }
+        samples.close();
         security.close();
         nodeMetrics.close();
         RatisMetrics.detach(folder.peerId().toString());

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.StartWatch;
@@ -35,6 +36,7 @@ final class WatchCall extends ServerCall.Listener<WatchRequest> {
 
     private @Nullable Watcher watcher;
     private boolean counted;
+    private Feed feed = Feed.getDefaultInstance();
     private boolean ended;
     /** Size of the message that gRPC may not have written to the socket yet. */
     private int inFlight;
@@ -96,6 +98,8 @@ final class WatchCall extends ServerCall.Listener<WatchRequest> {
         } else if (wrong != null) {
             end(wrong);
         } else {
+            feed = start.getFeed();
+            context.limits().feeds.add(feed);
             watcher = loop.start(this, new WatchFilter(start.getFeed(), start.getKeyPrefix()), start.getAfter());
         }
     }
@@ -238,6 +242,7 @@ final class WatchCall extends ServerCall.Listener<WatchRequest> {
         noteInFlight(0);
         if (counted) {
             counted = false;
+            context.limits().feeds.remove(feed);
             context.limits().release(login, connection);
         }
     }

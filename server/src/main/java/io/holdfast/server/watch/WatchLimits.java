@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.watch;
 
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.access.Login;
@@ -30,6 +32,9 @@ final class WatchLimits {
     static final int OWN_BYTES = 4 << 10;
     static final int MESSAGE_BYTES = 64 << 10;
     static final long POOL_BYTES = 32 << 20;
+
+    /** Feeds of the started watches, for the console. */
+    final Multiset<Feed> feeds = ConcurrentHashMultiset.create();
 
     private final int perNode;
     private final int perUser;

@@ -3,6 +3,7 @@ package io.holdfast.server.watch;
 
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
+import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.WatchRequest;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditLog;
@@ -130,6 +131,11 @@ public final class Watches implements StateListener, AutoCloseable {
     /** Returns the number of open watches. */
     public int count() {
         return context.limits().open();
+    }
+
+    /** Returns the number of open watches of a feed. */
+    public int countOf(Feed feed) {
+        return context.limits().feeds.count(feed);
     }
 
     /** Ends all watches, so that their clients continue on other nodes. It does not block. */

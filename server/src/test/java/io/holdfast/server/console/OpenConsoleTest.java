@@ -28,6 +28,10 @@ class OpenConsoleTest {
                     .contains("\"admin\":true");
             assertThat(get(http, "/", "localhost")).contains("script-src 'self';", "<title>Holdfast");
             assertThat(get(http, "/api/v1/cluster", "127.0.0.1.example.org")).startsWith("HTTP/1.1 403");
+            assertThat(get(http, "/uplot.js", "localhost"))
+                    .startsWith("HTTP/1.1 200")
+                    .contains("text/javascript");
+            assertThat(get(http, "/missing.js", "localhost")).startsWith("HTTP/1.1 404");
             assertThat(get(http, "/../Console.class", "localhost")).startsWith("HTTP/1.1 404");
         }
     }

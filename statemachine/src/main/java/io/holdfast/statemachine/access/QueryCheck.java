@@ -57,7 +57,7 @@ public record QueryCheck(ObjectRights rights, Predicate<Kind> inspectsValues) {
     }
 
     /** Allows the users of an object to inspect it, unless the inspection contains its values. */
-    private boolean mayInspect(long object) {
+    public boolean mayInspect(long object) {
         ObjectRow row = rights.row(object);
         boolean hasValues = row != null && inspectsValues.test(row.getKind());
         return rights.allows(Right.RIGHT_READ, object)

@@ -80,7 +80,8 @@ public final class Feeds {
         return FeedRules.key(Feed.newBuilder().setName(whole).setPrefix(true).build());
     }
 
-    private static FeedInspection inspect(ReadContext context, Feed feed, FeedRow row) {
+    /** Describes one feed. */
+    public static FeedInspection inspect(ReadContext context, Feed feed, FeedRow row) {
         return FeedInspection.newBuilder()
                 .setFeed(feed)
                 .setSince(row.getSince())

@@ -166,7 +166,8 @@ public final class DictQueryHandler {
                 .build();
     }
 
-    private static @Nullable DictEntryRow find(View view, DictRow dict, Value key) {
+    /** Returns the row of a valid key; null if the dict has none. */
+    public static @Nullable DictEntryRow find(View view, DictRow dict, Value key) {
         Value stored = DictKeys.stored(view, dict, key);
         return view.get(Tables.DICT_ENTRIES, DictKeys.entry(dict, stored));
     }

@@ -177,7 +177,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
         inspection.setLockTable(state);
     }
 
-    private static WaitersInspection countWaiters(LockRow lock) {
+    static WaitersInspection countWaiters(LockRow lock) {
         return WaitersInspection.newBuilder()
                 .setTotal(lock.getWaiters().getLength())
                 .build();
@@ -195,8 +195,7 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
         return state.build();
     }
 
-    private static KeyInspection inspect(
-            ReadContext context, ObjectId id, Function<LockRow, WaitersInspection> waiters) {
+    static KeyInspection inspect(ReadContext context, ObjectId id, Function<LockRow, WaitersInspection> waiters) {
         LockRow lock = LockOwnership.require(context.view(), id);
         return KeyInspection.newBuilder()
                 .setKey(lock.getKey())

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.lock.LockHandle;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
@@ -156,6 +158,32 @@ final class Scenario {
         commands.run("txn if settings size absent then add counter 1 else get settings size", 4);
     }
 
+    private void console(HoldfastClient client) throws Exception {
+        variables.put("dict", client.dict("colors").id());
+        variables.put("queue", client.queue("jobs").id());
+        variables.put("table", client.locks("doors").id());
+        for (String path : List.of(
+                "problems",
+                "browse?prefix=&kind=dict&sort=name&folders=yes",
+                "rights?id={dict}",
+                "queue?id={queue}",
+                "lock-keys?id={table}",
+                "watches",
+                "series?after=999999999999999",
+                "access",
+                "usage")) {
+            http.call("GET /api/v1/" + path);
+        }
+        var entry = new ObjectMapper()
+                .readTree(http.call("GET /api/v1/contents?id={dict}"))
+                .at("/entries/0");
+        variables.put("at", entry.path("at").asText());
+        variables.put("seen", entry.path("seen").asText());
+        http.call("POST /api/v1/set-entry?id={dict}&key=1&value=2");
+        http.call("POST /api/v1/remove-entry?id={dict}&at={at}&seen={seen}");
+        http.call("POST /api/v1/purge?id={queue}");
+    }
+
     private void locks(HoldfastClient client) throws Exception {
         LockHandle held = client.lock("door").acquire();
         variables.put("lock", held.lock().id());
@@ -171,6 +199,7 @@ final class Scenario {
         assertThat(http.call("GET /api/v1/objects?after=counter")).doesNotContain("counter");
         http.call("GET /api/v1/object?id={lock}");
         http.call("GET /api/v1/deadlocks");
+        console(client);
         http.call("POST /api/v1/force-release?id={lock}&fencing-token={token}");
         commands.run("release door --force");
     }

@@ -13,9 +13,15 @@ final class StreamIdentity {
     private final ClientConnections.@Nullable Origin origin = ClientConnections.ofThisCall();
     private volatile Login login = Login.anonymous("");
     private volatile Caller caller = new Caller(0, 0);
+    private volatile Credentials credentials = origin == null ? new Credentials("", null, "") : origin.credentials();
+
+    /** Sets the credentials of a stream without a connection, before its Hello. */
+    void present(Credentials given) {
+        credentials = given;
+    }
 
     Credentials credentials() {
-        return origin == null ? new Credentials("", null, "") : origin.credentials();
+        return credentials;
     }
 
     Login login() {

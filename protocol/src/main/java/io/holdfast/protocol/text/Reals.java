@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.cli.common;
+package io.holdfast.protocol.text;
 
 import java.math.BigDecimal;
 
