@@ -33,9 +33,7 @@ def until(condition, seconds=120, pause=0.05):
 def admin(settings, method, request, answer):
     """Calls the service Admin at the first endpoint, or raises OSError."""
     with contextlib.closing(Stream(settings, Route(settings.endpoints[0]), f"Admin/{method}", answer)) as stream:
-        stream.send(request.SerializeToString())
-        stream.flush()
-        stream._http.end_stream(1)
+        stream.send(request.SerializeToString(), last=True)
         while not stream.failure:
             stream.flush()
             stream.register(poll := select.poll())

@@ -3,7 +3,7 @@ import signal
 from contextlib import closing
 
 import pytest
-from commands import acquire, add, counter, number, opened, release
+from commands import acquire, add, counter, get, number, opened, release
 from nodes import until
 
 from holdfast._core import keeper, pb
@@ -68,3 +68,18 @@ def test_calls_waits_and_watches_continue_after_a_fault_of_the_leader(cluster, c
     assert not wait.done()
     link.call(release(lock))
     assert wait.result().lock.acquired.token > token
+
+
+def test_one_node_without_a_leader_answers_stale_reads(cluster, connect, name):
+    link = connect(cluster.endpoints)
+    link.call(add(value := counter(link, name)))
+    leader = cluster.leader()
+    others = [node.process for node in cluster.nodes if node is not leader]
+    try:
+        for process in others:
+            process.send_signal(signal.SIGSTOP)
+        until(lambda: not leader.status().serving)
+        assert [number(link.stale.read(get(value)).answer) for _ in range(3)] == [1] * 3
+    finally:
+        for process in others:
+            process.send_signal(signal.SIGCONT)

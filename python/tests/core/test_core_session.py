@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
+import contextlib
 import random
 import signal
 import socket
@@ -138,6 +139,38 @@ def test_keyboard_interrupt_ends_the_wait_and_a_handler_may_call(link, name):
     link.call(release(lock))
     assert try_acquire(link, lock)
     assert number(link.query(get(value))) == 1
+
+
+@pytest.mark.parametrize("method", ["flush", "receive"])
+@pytest.mark.parametrize("handler", ["raises", "calls"])
+def test_session_survives_a_signal_while_a_reader_has_its_connection(link, name, method, handler):
+    value, stream, session, fired = counter(link, name), link.keeper._stream, link.session, []
+
+    def signalled():
+        if threading.current_thread() is threading.main_thread() and not fired:
+            fired.append(True)
+            if handler == "raises":
+                raise KeyboardInterrupt
+            link.call(add(value))
+        return getattr(Stream, method)(stream)
+
+    setattr(stream, method, signalled)
+    with pytest.raises(KeyboardInterrupt) if handler == "raises" else contextlib.nullcontext():
+        until(lambda: link.query(get(value)) and fired, pause=0)
+    assert number(link.query(get(value))) == (handler == "calls")
+    assert link.session is session and link.keeper._stream is not stream
+
+
+@pytest.mark.parametrize("threads", [1, 3])
+def test_reads_follow_the_commands_that_were_submitted_before(link, name, threads):
+    def work(thread):
+        value = counter(link, f"{name}/{thread}")
+        for count in range(1, 30):
+            link.submit(add(value))
+            assert [number(link.query(get(value))) for _ in range(5)] == [count] * 5
+
+    with ThreadPoolExecutor(threads) as pool:
+        list(pool.map(work, range(threads)))
 
 
 def test_callback_that_waits_gets_an_error(link, name, caplog):

@@ -100,3 +100,10 @@ def test_client_and_its_watch_use_tls_and_a_token(secure, name):
         with value.watch() as watch:
             value.set(7)
             assert [each.value for each in watch.poll()] == [7]
+        assert [value.get.stale().value for _ in range(3)] == [7] * 3
+
+
+def test_signal_handler_may_call_while_a_watch_decrypts(secure, name):
+    with Client(secure.endpoints, **secure.login, connect_timeout=60) as client, client.watch(name) as watch:
+        with watch._stream._stream.wire._in_tls:
+            assert client.value(name).add() == 1

@@ -6,6 +6,7 @@ from contextlib import closing
 
 import pytest
 from commands import add
+from h2 import config, connection, events, settings
 
 from holdfast import errors
 from holdfast._core import pb
@@ -41,6 +42,45 @@ def test_messages_survive_any_division_into_frames(mute):
             stream._split(b"\0\x7f\0\0\0", received)
 
 
+@pytest.mark.parametrize("window", [100, 65_535, 1 << 20])
+def test_frames_and_windows_agree_with_h2(mute, window):
+    """The peer echoes all data with padding, and raises if a frame exceeds a window."""
+    draw, wire = random.Random(window), bytearray()
+    peer = connection.H2Connection(config.H2Configuration(client_side=False))
+    peer.initiate_connection()
+    peer.update_settings({settings.SettingCodes.INITIAL_WINDOW_SIZE: window})
+
+    def write(data):
+        for event in peer.receive_data(data):
+            if isinstance(event, events.RequestReceived):
+                peer.send_headers(1, [(":status", "200")])
+            elif isinstance(event, events.DataReceived):
+                peer.acknowledge_received_data(len(event.data), 1)
+                for part in (event.data[:9000], event.data[9000:]):
+                    peer.send_data(1, part, pad_length=draw.choice([None, 0, 255]))
+        wire.extend(peer.data_to_send())
+
+    def read():
+        data = bytes(wire[: draw.choice([1, 8, 100, 50_000])])
+        del wire[: len(data)]
+        return data
+
+    sent, received = [pb.Opaque(payload=draw.randbytes(draw.randrange(window))) for _ in range(14)], []
+    with closing(Stream(Settings.of(mute), Route(mute), "", pb.Opaque)) as stream:
+        stream.wire.write, stream.wire.read = write, read
+        for each in sent:
+            stream.flush()
+            while wire:
+                received += stream.receive()
+                stream.flush()
+            stream.send(each.SerializeToString())
+        while stream.flush() or wire:
+            received += stream.receive()
+        assert not stream.failure and received == sent
+        stream.wire.read = lambda: b"HTTP/1.1 400 Bad Request"
+        assert not stream.receive() and "not HTTP/2" in stream.failure
+
+
 def test_each_refusal_has_an_exception_that_can_be_pickled():
     for code in [*pb.RefusalCode.values(), 999]:
         refusal = pb.Refusal(code=code, detail="why", bound="limit", step=2)
@@ -56,6 +96,7 @@ def test_each_refusal_has_an_exception_that_can_be_pickled():
         ("localhost", {}, "host:port"),
         ("localhost:65536", {}, "host:port"),
         ("[::1]:1", {"ttl": float("nan")}, "ttl is nan"),
+        ("localhost:1", {"ttl": "3"}, "ttl is '3'"),
         ("localhost:1", {"token": "a\nb"}, "malformed"),
         ("localhost:1", {"token_file": "missing"}, "cannot be read"),
         ("localhost:1", {"user": "u"}, "together"),

@@ -30,6 +30,8 @@ class Call:
 
     number = 0
     """Sequence or query id; 0 until the request is sent."""
+    sent_on: object = None
+    """The stream to which the caller itself has written this query."""
     withdrawn = False
     """True if `cancel` has ended the call before it was sent."""
     in_window = False

@@ -16,30 +16,18 @@ from holdfast._core import pb
 from holdfast._core.call import Failure, log
 from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.ledger import Ledger
+from holdfast._core.loan import LOAN_SECONDS, Loan
 from holdfast._core.search import Search
 from holdfast._core.session import Session, SessionState
 from holdfast._core.settings import Settings
 from holdfast._core.stream import Stream
-from holdfast._core.wire import Route
+from holdfast._core.wire import Bell, Route
 
 CLOSED = partial(errors.ClientClosedError, "The client is closed. A call in progress may or may not have taken effect.")
 _TICK_SECONDS = 0.1
 _CLOSE_SECONDS = 2.5
-_RENEW_SECONDS = 60.0
+_RENEW_SECONDS = 1.0
 _MAX_LOST_RECEIVED = 32_768
-
-
-class _Bell:
-    """A pipe that wakes the thread. The last reference closes it, so that no caller writes to a reused descriptor."""
-
-    def __init__(self) -> None:
-        self.armed = False
-        self.reader, self.writer = os.pipe()
-
-    def __del__(self, close: Callable[[int], None] = os.close) -> None:
-        if hasattr(self, "writer"):
-            close(self.reader)
-            close(self.writer)
 
 
 class Keeper:
@@ -51,16 +39,17 @@ class Keeper:
         self.cluster: str = parent.cluster if parent else settings.cluster
         self.search: Search = Search(settings.endpoints, parent.search.leader if parent else None)
         self.listeners: list[Callable[[SessionState], object]] = []
-        self.renewals: dict[object, pb.Command] = {}
-        """Commands that are sent once a minute."""
+        self.renewals: dict[object, Callable[[Session], object]] = {}
+        """Functions that run on this thread once a second, while it has a leader. They must not block or raise."""
         self.close_by: float | None = None
         self._settings = settings
         self._ledger = Ledger(self.session, settings.max_queued)
         self._threads: list[threading.Thread] = []
         self._owner = threading.Lock()
-        self._bell: _Bell | None = None
+        self._bell: Bell | None = None
         self._stream: Stream | None = None
         self._heartbeat: Heartbeat | None = None  # set while the stream is welcomed
+        self._loan: Loan | None = None
         self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
         self._lost: dict[str, object] = {}
         self._reported = SessionState.LOST
@@ -71,9 +60,7 @@ class Keeper:
 
     def _wake(self) -> None:
         if bell := self._bell:
-            if bell.armed:
-                bell.armed = False
-                os.write(bell.writer, b"\0")
+            bell.ring()
         elif not self._threads:
             thread = threading.Thread(target=self._run, name="holdfast-session", daemon=True)
             thread.start()
@@ -107,7 +94,7 @@ class Keeper:
         self._report(SessionState.CLOSED)
 
     def _turn(self) -> None:
-        bell = self._bell = self._bell or _Bell()
+        bell = self._bell = self._bell or Bell()
         bell.armed = True
         self._ledger.take(self._now)
         if self.close_by or not self._heartbeat or self._now - self._ticked_at >= _TICK_SECONDS / 2:
@@ -124,6 +111,11 @@ class Keeper:
             self._ledger.deliver(stream.written)  # last, because the callers need the GIL, which `poll` releases
         elif self.search.due > self._now:
             timeout = min(timeout, self.search.due - self._now)
+        if stream and heartbeat and self._may_lend(stream):
+            self._lend(stream, heartbeat, bell, poll)
+            if stream is not self._stream:
+                return
+            timeout = 0
         ready = poll.poll(0 if self._finished or (stream and stream.failure) else timeout * 1000)
         real = time.monotonic()
         self._now += min(real - self._real, 2 * _TICK_SECONDS)
@@ -133,19 +125,39 @@ class Keeper:
                 os.read(descriptor, 256)
             elif stream and descriptor == stream.wire.fileno():
                 if events != select.POLLOUT:
-                    self._read(stream)
+                    self._read(stream, stream.receive())
             elif heartbeat:
                 heartbeat.serve(self._now)
         if stream and stream.failure and stream is self._stream:
             self._leave(stream.failure)
 
+    def _may_lend(self, stream: Stream) -> bool:
+        reads = self._real - self.session.read_at < LOAN_SECONDS
+        return reads and self._ledger.is_idle() and not (stream.wire.unsent or stream.failure or self.close_by)
+
+    def _lend(self, stream: Stream, heartbeat: Heartbeat, bell: Bell, poll: select.poll) -> None:
+        loan = self._loan = self._loan or Loan(stream, bell)
+        self.session.read_directly = loan.run
+        poll.unregister(stream.wire.fileno())
+        loan.lend()
+        poll.poll(LOAN_SECONDS * 1000)
+        if not loan.take_back():
+            return self._leave("a caller was interrupted while it used the connection", keep_open=True)
+        stream.register(poll)
+        self._ledger.take(self._now)
+        if loan.answered:
+            heartbeat.answered_at = heartbeat.bytes_at = self._now
+        if loan.frames:
+            self._read(stream, loan.frames)
+
     def _write(self, stream: Stream) -> None:
-        stream.flush()
+        if stream.queued != stream.written:  # makes room for requests
+            stream.flush()
         if self._heartbeat and not self._sent_close:
             self._ledger.send(stream)
             if self.close_by:
                 self._sent_close = self._ledger.close(stream)
-                stream.flush()
+        stream.flush()
 
     def _tick(self) -> None:
         now = self._ticked_at = self._now
@@ -176,8 +188,8 @@ class Keeper:
             self._heartbeat.tick(now)
             if self._real - self._renewed_at > _RENEW_SECONDS:
                 self._renewed_at = self._real
-                for command in self.renewals.copy().values():
-                    self.session.submit(command)
+                for renew in self.renewals.copy().values():
+                    renew(self.session)
 
     def _unavailable(self) -> Failure:
         return partial(
@@ -207,10 +219,10 @@ class Keeper:
         self._hello_at, self._attempt_at = time.monotonic(), self._now
         self._stream.send(pb.ClientFrame(hello=hello).SerializeToString())
 
-    def _read(self, stream: Stream) -> None:
+    def _read(self, stream: Stream, frames: list[pb.ServerFrame]) -> None:
         if self._heartbeat:
             self._heartbeat.bytes_at = self._now
-        for frame in stream.receive():
+        for frame in frames:
             if self.session.ended:  # no caller may get a grant of an expired lease
                 self._lose("no leader has confirmed it for its time to live")
             if stream is not self._stream:
@@ -282,7 +294,7 @@ class Keeper:
                 self._keep_open(stream)
             else:
                 stream.close()
-        self._stream, self._heartbeat, self._sent_close = None, None, False
+        self._stream, self._heartbeat, self._loan, self._sent_close = None, None, None, False
         self._ledger.deliver()
 
     def _keep_open(self, stream: Stream | None) -> None:

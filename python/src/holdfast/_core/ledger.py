@@ -31,6 +31,10 @@ def nest(field: int, message: bytes) -> bytes:
     return bytes(head) + message
 
 
+def query_request(call: Call) -> bytes:
+    return nest(2, call.body + pb.Query(id=call.number).SerializeToString())
+
+
 class Ledger:
     """The requests of one session. Only the session thread uses it."""
 
@@ -49,6 +53,10 @@ class Ledger:
         self._unconfirmed: deque[tuple[int, int]] = deque()  # returnable outcome, last command before its Acknowledge
         self._results: deque[tuple[int, list[tuple[Call, Any]]]] = deque()  # each waits for a position of the stream
         self._sealed = False
+        self._stream: Stream | None = None
+
+    def is_idle(self) -> bool:
+        return not (self._commands or self._queries or self.unsent or self._held or self._again or self._results)
 
     def take(self, now: float) -> None:
         """Takes the requests and cancellations that callers have posted."""
@@ -57,6 +65,10 @@ class Ledger:
             call, cancels = inbox.popleft()
             if cancels:
                 self._cancel(call)
+            elif call.sent_on and call.sent_on is self._stream:
+                call.in_window, call.body = True, query_request(call)
+                self._in_window += 1
+                self._queries[call.number] = call
             elif len(self._held) * (call.sort == WAIT) + len(self.unsent) >= self._max_queued:
                 call.finish(failure=self._exhausted)
             else:
@@ -78,6 +90,7 @@ class Ledger:
 
     def attach(self, stream: Stream, welcome: pb.Welcome) -> None:
         """Continues on a new stream."""
+        self._stream = stream
         self._window = max(1, welcome.max_in_flight)
         self._wait_window = max(1, self._window - max(1, self._window // 8))
         self._max_request = welcome.max_frame_bytes - welcome.max_frame_bytes // 64
@@ -139,7 +152,7 @@ class Ledger:
         if call.sort > WAIT:
             call.number = self._query_id = self._query_id + 1
             self._queries[call.number] = call
-            call.body = nest(2, call.body + pb.Query(id=call.number).SerializeToString())
+            call.body = query_request(call)
         else:
             call.number = self._sequence = self._sequence + 1
             self._commands[call.number] = call

@@ -13,8 +13,10 @@ from typing import TypeVar
 from holdfast._core import pb
 from holdfast._core.call import OPEN, Call, GiveBack
 from holdfast._core.keeper import Keeper
+from holdfast._core.leftovers import Leftovers
 from holdfast._core.session import Session, SessionState
 from holdfast._core.settings import Settings
+from holdfast._core.stale import StaleReads
 from holdfast._core.wire import tls_context
 from holdfast.errors import CursorLostError, SessionLostError
 
@@ -31,8 +33,13 @@ class Link:
         if settings.uses_tls:
             tls_context(settings)  # reports unusable files at once
         self.settings = settings
-        self.keeper = Keeper(settings)
+        self._begin_process(None)
         _links.add(self)
+
+    def _begin_process(self, parent: Keeper | None) -> None:
+        self.keeper = Keeper(self.settings, parent)
+        self.stale = StaleReads(self.settings, self.keeper)
+        self.leftovers = Leftovers()
 
     @property
     def session(self) -> Session:
@@ -72,7 +79,7 @@ class Link:
         return self.keeper.session.call(command, waits=waits, give_back=give_back)
 
     def query(self, query: pb.Query) -> pb.Answer:
-        return self.keeper.session.submit_query(query).result()
+        return self.keeper.session.query(query)
 
     def submit(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
         return self.keeper.session.submit(command, waits=waits, give_back=give_back)
@@ -98,6 +105,8 @@ class Link:
     def close(self) -> None:
         """Sends the submitted requests, and ends the session and its thread. Blocks for at most 3 s."""
         self.keeper.close()
+        self.stale.close()
+        self.leftovers.close()
 
 
 class Cursor:
@@ -122,7 +131,7 @@ def _in_child() -> None:
         parent = link.keeper
         parent.session.inbox.clear()
         parent.session.inherited, parent.session.failure = True, _INHERITED
-        link.keeper = Keeper(link.settings, parent)
+        link._begin_process(parent)
         if parent.close_by:
             link.close()
 

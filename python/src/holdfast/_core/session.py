@@ -11,6 +11,8 @@ from collections.abc import Callable
 from holdfast._core import pb
 from holdfast._core.call import COMMAND, CURSOR_QUERY, QUERY, WAIT, Call, Failure, GiveBack
 
+_SMALL_QUERY_BYTES = 1024
+
 
 class SessionState(enum.Enum):
     """State of a client's session."""
@@ -37,6 +39,9 @@ class Session:
         self.failure: Failure | None = None
         self.inbox: deque[tuple[Call, bool]] = deque()
         self.ttl = self.grace = 0.0
+        self.read_at = 0.0
+        self.read_directly: Callable[[Call], bool] | None = None
+        """`Loan.run` of the last connection."""
         self._wake = wake
         self._valid_from = 0.0
         self._expired = False
@@ -68,7 +73,16 @@ class Session:
 
     def query(self, query: pb.Query) -> pb.Answer:
         """Sends a query, and blocks until its answer."""
-        return self.submit_query(query).result()
+        return self.ask(query).result()
+
+    def ask(self, query: pb.Query) -> Call:
+        """Sends a query for a caller that waits for it next. It may block for a part of that wait."""
+        call = Call(self, CURSOR_QUERY if query.cursor else QUERY, query.SerializeToString())
+        if len(call.body) <= _SMALL_QUERY_BYTES and self.state is SessionState.CONNECTED:
+            self.read_at = call.started
+            if self.read_directly and self.read_directly(call):
+                return call
+        return self.post(call)
 
     def submit(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
         """Queues a command. `waits` marks one that may be parked. `give_back` undoes it if it is abandoned."""

@@ -46,6 +46,8 @@ class Settings:
             endpoints = os.environ.get("HOLDFAST_ENDPOINTS", "")
         if isinstance(endpoints, str):
             endpoints = endpoints.split(",")
+        if unknown := fields.keys() - cls.__annotations__.keys():
+            raise TypeError(f"There is no option {min(unknown)!r}. A session has {', '.join(cls.__annotations__)}.")
         fields = {name: value for name, value in fields.items() if value is not None}
 
         def inherit(name: str, *unless: str) -> None:
@@ -71,8 +73,8 @@ class Settings:
         if not self.endpoints:
             raise ValueError("There is no address of a node. Pass endpoints, or set HOLDFAST_ENDPOINTS.")
         for name in ("ttl", "connect_timeout", "max_queued"):
-            if not 0 < getattr(self, name) <= 1e9:
-                raise ValueError(f"{name} is {getattr(self, name)!r}; it must be above 0 and at most 1e9.")
+            if not (isinstance(getattr(self, name), int | float) and 0 < getattr(self, name) <= 1e9):
+                raise ValueError(f"{name} is {getattr(self, name)!r}; it must be a number above 0 and at most 1e9.")
         if len(self.name.encode()) > 256:
             raise ValueError("The name of a client has at most 256 bytes of UTF-8.")
         if sum(each is not None for each in (self.token, self.token_file, self.user)) > 1:

@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-"""gRPC calls over `h2`. The package `grpcio` is no option, because its forked children hang."""
+"""gRPC calls over `h2`. The package `grpcio` is no option, because its forked children hang.
+
+This module frames the data and counts the windows itself, because `h2` needs much of the time of a call for that.
+All other frames pass through `h2`.
+"""
 
 from __future__ import annotations
 
 import logging
 import select
+import struct
 import threading
 from typing import Any
 from urllib.parse import unquote
@@ -21,7 +26,11 @@ from holdfast._core.wire import Route, Wire
 UNAUTHENTICATED = "16"
 _MAX_MESSAGE_BYTES = 64 << 20
 _WINDOW_BYTES = 4 << 20
-_ID = 1
+_FRAME_BYTES, _FIRST_WINDOW = 16_384, 65_535  # the defaults of HTTP/2
+_HEAD = struct.Struct(">IBI")  # length and type, flags, stream
+_DATA, _WINDOW_UPDATE = 0, 8
+_END_STREAM, _PADDED = 1, 8
+_31_BITS = (1 << 31) - 1
 
 # At the level DEBUG, hpack logs each header that it encodes, including the credentials.
 _encoding = threading.local()
@@ -34,18 +43,31 @@ class Stream:
     def __init__(self, settings: Settings, route: Route, method: str, answer: Any, beside: Wire | None = None) -> None:
         """Begins the call, whose responses have the class `answer`. Raises OSError or ValueError."""
         self.route = route
-        self.failure = ""
-        self.status = ""
         self.queued = self.written = 0
         """Bytes of all messages so far, and of those that the socket has taken."""
-        self._answer = answer
+        self._settings, self._method, self._answer = settings, method, answer
         self._outgoing, self._incoming = bytearray(), bytearray()
+        self._frames = self._partial = b""  # frames for the next flush; the start of a received frame
         self._unannounced = 0
         self._greeted = False
+        self._connection_room = self._first_room = _FIRST_WINDOW
+        self._http = H2Connection()
+        self._http.initiate_connection()
+        self._http.update_settings({SettingCodes.INITIAL_WINDOW_SIZE: _WINDOW_BYTES})
+        self._http.increment_flow_control_window(_WINDOW_BYTES)
+        self.begin()
+        self.wire = Wire(settings, route, beside)
+
+    def begin(self) -> None:
+        """Begins another call on this connection, after one has ended with the status 0. Raises ValueError."""
+        settings, route = self._settings, self.route
+        self.failure = self.status = ""
+        self._used = 0  # bytes of this call that the node has not added to the window again
+        self._ends = False
         headers = {
             ":method": "POST",
             ":scheme": "https" if settings.uses_tls else "http",
-            ":path": f"/holdfast.v1.{method}",
+            ":path": f"/holdfast.v1.{self._method}",
             ":authority": route.address,
             "content-type": "application/grpc",
             "te": "trailers",
@@ -53,34 +75,41 @@ class Stream:
         for address in {route.address, route.entry}:
             if authorization := settings.authorization(split_address(address)[0]):
                 headers["authorization"] = authorization
-        self._http = H2Connection()
-        self._http.initiate_connection()
-        self._http.update_settings({SettingCodes.INITIAL_WINDOW_SIZE: _WINDOW_BYTES})
-        self._http.increment_flow_control_window(_WINDOW_BYTES)
         try:
             _encoding.active = True
-            self._http.send_headers(_ID, list(headers.items()))
+            self._id = self._http.get_next_available_stream_id()
+            self._http.send_headers(self._id, list(headers.items()))
+        except H2Error as error:
+            self._fail(error)
         finally:
             _encoding.active = False
-        self.wire = Wire(settings, route, beside)
+        self._frames += self._http.data_to_send()
 
     def register(self, poll: select.poll) -> None:
         poll.register(self.wire.fileno(), select.POLLIN | select.POLLOUT if self.wire.unsent else select.POLLIN)
 
-    def send(self, message: bytes) -> None:
-        """Queues a message for `flush`."""
+    def send(self, message: bytes, last: bool = False) -> None:
+        """Queues a message for `flush`. A unary call needs `last`."""
+        self._ends = last
         self._outgoing += len(message).to_bytes(5, "big")
         self._outgoing += message
         self.queued += 5 + len(message)
 
     def flush(self) -> None:
         """Writes as much as flow control and the socket allow. Call it before each poll."""
-        http, outgoing = self._http, self._outgoing
+        outgoing, frames, self._frames = self._outgoing, [self._frames], b""
+        while outgoing and (room := min(self._connection_room, self._first_room - self._used, _FRAME_BYTES)) > 0:
+            size = min(room, len(outgoing))
+            frames.append(_HEAD.pack(size << 8 | _DATA, 0, self._id) + outgoing[:size])
+            del outgoing[:size]
+            self._connection_room -= size
+            self._used += size
         try:
-            while outgoing and (room := min(http.local_flow_control_window(_ID), http.max_outbound_frame_size)) > 0:
-                http.send_data(_ID, bytes(outgoing[:room]))
-                del outgoing[:room]
-            self.wire.write(http.data_to_send())
+            if self._ends and not outgoing:
+                self._ends = False
+                self._http.end_stream(self._id)
+                frames.append(self._http.data_to_send())
+            self.wire.write(b"".join(frames))
             self.written = self.queued - len(outgoing) - len(self.wire.unsent)
         except (OSError, H2Error) as error:
             self._fail(error)
@@ -89,21 +118,47 @@ class Stream:
         """Returns the messages that have arrived, including the last ones before a failure."""
         messages: list[Any] = []
         try:
-            for event in self._http.receive_data(self.wire.read()):
-                if isinstance(event, events.DataReceived):
-                    self._unannounced += event.flow_controlled_length
-                    self._split(event.data, messages)
-                else:
-                    self._control(event)
-            if self._unannounced > _WINDOW_BYTES // 4 and not self.failure:
-                self._http.increment_flow_control_window(self._unannounced)
-                self._http.increment_flow_control_window(self._unannounced, _ID)
+            self._parse(self._partial + self.wire.read(), messages)
+            if self._unannounced > _WINDOW_BYTES // 4:
+                for each in (0,) if self.failure else (0, self._id):
+                    self._frames += _HEAD.pack(4 << 8 | _WINDOW_UPDATE, 0, each) + self._unannounced.to_bytes(4, "big")
                 self._unannounced = 0
         except (OSError, H2Error, DecodeError) as error:
             self._fail(error)
             if not self._greeted:
                 self.failure += " (is it a client port, and do both sides agree on TLS?)"
         return messages
+
+    def _parse(self, data: bytes, messages: list[Any]) -> None:
+        at = 0
+        while (start := at + _HEAD.size) <= len(data):
+            head, flags, stream = _HEAD.unpack_from(data, at)
+            size, kind, stream = head >> 8, head & 255, stream & _31_BITS
+            if size > _FRAME_BYTES:
+                raise ConnectionError("the answer is not HTTP/2")
+            if (end := start + size) > len(data):
+                break
+            if kind == _DATA and stream == self._id:
+                self._unannounced += size
+                body = data[start:end]
+                if flags & _PADDED:
+                    if not body or body[0] >= size:
+                        raise ConnectionError("the padding of a frame exceeds its length")
+                    body = body[1 : size - body[0]]
+                self._split(body, messages)
+                if flags & _END_STREAM:
+                    self._fail("the node ended the call")
+            elif kind == _WINDOW_UPDATE and size == 4:
+                more = int.from_bytes(data[start:end], "big") & _31_BITS
+                self._connection_room += more if stream == 0 else 0
+                self._used -= more if stream == self._id else 0
+            else:
+                for event in self._http.receive_data(data[at:end]):
+                    self._control(event)
+                self._first_room = self._http.remote_settings.initial_window_size
+                self._frames += self._http.data_to_send()
+            at = end
+        self._partial = data[at:]
 
     def _split(self, data: bytes, messages: list[Any]) -> None:
         incoming = self._incoming

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import os
 import select
 import threading
 import time
@@ -13,17 +14,35 @@ from holdfast import errors
 from holdfast._core import pb
 from holdfast._core.keeper import CLOSED
 from holdfast._core.link import Link
+from holdfast._core.session import Session
 from holdfast._core.stream import UNAUTHENTICATED, Stream
+from holdfast._core.wire import Bell
 
+_RENEW_SECONDS = 60.0
 _STEP_SECONDS = 0.1
 _SILENT_SECONDS = 3.0
 _MAX_RESPONSE_BYTES = 256 << 20
 
 
+class _Renewal:
+    """Keeps a feed. It has no reference to its watch, so a watch that the program drops is collected."""
+
+    def __init__(self, feed: pb.Feed) -> None:
+        self._command, self._sent_at = pb.Command(subscribe=pb.Subscribe(feed=feed)), time.monotonic()
+
+    def __call__(self, session: Session) -> None:
+        if time.monotonic() - self._sent_at > _RENEW_SECONDS:
+            self._sent_at = time.monotonic()
+            session.submit(self._command)
+
+
 class WatchStream:
     """A watch of a feed to which the caller has subscribed. It reads only during `next`, and so buffers little."""
 
-    def __init__(self, link: Link, start: pb.StartWatch) -> None:
+    def __init__(self, link: Link, start: pb.StartWatch, bell: Bell | None = None) -> None:
+        self.wanted = 0
+        """Revision that the node should report as soon as it can. Another thread sets it, and rings the bell."""
+        self._bell, self._requested = bell, 0
         self.position: int = start.after
         self._link, self._start = link, start
         self._stream: Stream | None = None
@@ -37,7 +56,7 @@ class WatchStream:
     def _adopt(self) -> None:
         """Lets the session thread of this process renew the feed."""
         self._keeper, self._reading, key = self._link.keeper, threading.Lock(), object()
-        self._keeper.renewals[key] = pb.Command(subscribe=pb.Subscribe(feed=self._start.feed))
+        self._keeper.renewals[key] = _Renewal(self._start.feed)
         self._end_renewal = weakref.finalize(self, self._keeper.renewals.pop, key, None)
 
     def next(self, timeout: float | None = None) -> pb.WatchResponse | None:
@@ -48,6 +67,7 @@ class WatchStream:
             self._adopt()
             self._link.connect()
         while not self._closed:
+            heard_at = self._heard_at  # while bytes arrive, the rest of a response may be in the socket already
             with self._reading:
                 try:
                     response = self._step(max(0, min(_STEP_SECONDS, deadline - time.monotonic())))
@@ -56,7 +76,7 @@ class WatchStream:
                     raise
             if self._closed:
                 self.close()
-            elif response is not None or time.monotonic() >= deadline:
+            elif response is not None or time.monotonic() >= deadline + _STEP_SECONDS * (heard_at != self._heard_at):
                 return response
         return None
 
@@ -92,6 +112,7 @@ class WatchStream:
         routes = self._keeper.search.routes()
         route = routes[self._attempts % len(routes)]
         self._attempts += 1
+        self._requested = 0
         self._pause = min(0.5, 2 * self._pause + 0.02)
         self._due = time.monotonic() + self._pause
         request = pb.WatchRequest(start=self._start)
@@ -111,8 +132,18 @@ class WatchStream:
             self._leave()
             return
         poll = select.poll()
+        if bell := self._bell:
+            bell.armed = True
+            poll.register(bell.reader, select.POLLIN)
+        if self.wanted > max(self._requested, self.position):
+            self._requested = self.wanted
+            stream.send(pb.WatchRequest(progress={"revision": self._requested}).SerializeToString())
+            stream.flush()
         stream.register(poll)
-        if poll.poll(seconds * 1000):
+        ready = dict(poll.poll(seconds * 1000))
+        if bell and ready.pop(bell.reader, 0):
+            os.read(bell.reader, 256)
+        if ready:
             self._responses.extend(stream.receive())
             stream.flush()
             self._heard_at = time.monotonic()

@@ -13,6 +13,7 @@ import socket
 import ssl
 import threading
 import weakref
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from holdfast._core.settings import Settings, split_address
@@ -21,22 +22,51 @@ _READ_BYTES = 96 << 10
 _sockets: weakref.WeakSet[socket.socket] = weakref.WeakSet()
 # Delays a fork while a socket is not registered yet, or while OpenSSL may hold one of its global locks.
 _no_fork = threading.RLock()
+# Each TLS connection has such a lock too. With a shared one, a signal handler that runs during a read would block the
+# session thread, and so its own calls.
+_tls_locks: weakref.WeakSet[threading.RLock] = weakref.WeakSet()
+_forking = threading.local()
+
+
+def _before_fork() -> None:
+    _forking.held = [_no_fork] if _no_fork.acquire(timeout=5) else []
+    _forking.held += [lock for lock in list(_tls_locks) if lock.acquire(timeout=5)]
 
 
 def _in_parent() -> None:
-    with contextlib.suppress(RuntimeError):  # the fork did not get the lock in time
-        _no_fork.release()
+    for lock in vars(_forking).pop("held", ()):
+        lock.release()
 
 
 def _in_child() -> None:
     """Closes the copies of the sockets. They would hide the death of the parent from the cluster."""
     global _no_fork
     _no_fork = threading.RLock()
+    _tls_locks.clear()
     for each in list(_sockets):
         each.close()
 
 
-os.register_at_fork(before=lambda: _no_fork.acquire(timeout=5), after_in_parent=_in_parent, after_in_child=_in_child)
+os.register_at_fork(before=_before_fork, after_in_parent=_in_parent, after_in_child=_in_child)
+
+
+class Bell:
+    """A pipe that ends a poll. The last reference closes it, so that no caller writes to a reused descriptor."""
+
+    def __init__(self) -> None:
+        self.armed = False
+        """The polling thread sets it before it checks for work."""
+        self.reader, self.writer = os.pipe()
+
+    def ring(self) -> None:
+        if self.armed:
+            self.armed = False
+            os.write(self.writer, b"\0")
+
+    def __del__(self, close: Callable[[int], None] = os.close) -> None:
+        if hasattr(self, "writer"):
+            close(self.reader)
+            close(self.writer)
 
 
 class Route(NamedTuple):
@@ -85,7 +115,9 @@ class Wire:
         if settings.uses_tls:
             self._to_tls, self._from_tls = ssl.MemoryBIO(), ssl.MemoryBIO()
             host = split_address(route.address)[0]
+            self._in_tls = threading.RLock()
             with _no_fork:
+                _tls_locks.add(self._in_tls)
                 self._tls = tls_context(settings).wrap_bio(self._to_tls, self._from_tls, server_hostname=host)
         self.unsent = bytearray(f"CONNECT {route.address} HTTP/1.1\r\n\r\n".encode() if route.relay else b"")
         self._early = bytearray()  # waits for the relay and for the handshake
@@ -134,7 +166,7 @@ class Wire:
             if self._connected:
                 self.unsent.clear()  # the next reads return the node's last message, and then fail
             elif error.errno != errno.ENOTCONN:
-                self._peers.pop()
+                del self._peers[-1:]  # none is left if an earlier write has raised
                 if not self._peers:
                     raise
                 self._socket.close()
@@ -147,7 +179,7 @@ class Wire:
         if not self._tls:
             data, self._early = bytes(self._early), bytearray()
             return data
-        with _no_fork, contextlib.suppress(ssl.SSLWantReadError):
+        with self._in_tls, contextlib.suppress(ssl.SSLWantReadError):
             while self._early:
                 del self._early[: self._tls.write(self._early)]
         return self._from_tls.read()
@@ -171,7 +203,7 @@ class Wire:
             return data
         self._to_tls.write(data)
         parts = []
-        with _no_fork, contextlib.suppress(ssl.SSLWantReadError):
+        with self._in_tls, contextlib.suppress(ssl.SSLWantReadError):
             while part := self._tls.read(16 << 10):
                 parts.append(part)
         return b"".join(parts)
