@@ -70,7 +70,7 @@ class _Runner(plans.Runner):
                 if effect.abandons:
                     call.abandon()
                 raise
-            return call.result()
+            return self.result(effect)
         if isinstance(effect, plans.Sleep):
             return await asyncio.sleep(effect.seconds)
         if isinstance(effect, plans.Callback):

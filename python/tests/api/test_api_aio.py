@@ -6,7 +6,7 @@ import asyncio
 import pytest
 from nodes import until
 
-from holdfast import aio
+from holdfast import aio, errors
 
 
 @pytest.fixture
@@ -62,6 +62,61 @@ def test_a_cancelled_call_gives_back_what_it_has_won(run, other, name, kind, tak
         until(lambda: taken(theirs))  # blocks the loop, so that the task cannot receive its result
         await cancel(task)
         until(lambda: not taken(theirs))
+
+
+async def cancel_after_its_item(jobs, theirs, then=lambda: None):
+    theirs.put("item")
+    task = asyncio.create_task(jobs.get())
+    await asyncio.sleep(0)
+    until(theirs.empty)
+    then()
+    await cancel(task)
+
+
+def test_the_next_get_returns_an_item_that_the_queue_refuses(run, other, name):
+    @run
+    async def _(client):
+        jobs, theirs, hold = await client.queue(name), other.queue(name), other.lock().hold()
+        await cancel_after_its_item(jobs, theirs, theirs.shutdown)
+        until(lambda: client._context.link.leftovers.has(jobs.id))
+        hold.release()
+        with pytest.raises(errors.StaleTokenError):
+            await jobs.guarded_by(hold).get()
+        assert await jobs.get() == "item"
+        with pytest.raises(errors.QueueShutDownError):
+            await jobs.get()
+
+
+@pytest.mark.parametrize("shuts_down", [False, True])
+def test_the_item_of_a_cancelled_get_survives_a_full_queue(run, other, name, shuts_down):
+    @run
+    async def _(client):
+        jobs, theirs = await client.queue(name, 1), other.queue(name, 1)
+        await cancel_after_its_item(jobs, theirs, lambda: (theirs.put("next"), shuts_down and theirs.shutdown()))
+        assert {await jobs.get(timeout=60), await jobs.get(timeout=60)} == {"item", "next"}
+        await jobs.task_done(2)
+        assert await jobs.join(60)
+
+
+def test_the_item_of_a_cancelled_get_counts_once_if_the_client_closes(run, other, name):
+    theirs = other.queue(name)
+
+    @run
+    async def _(client):
+        jobs = await client.queue(name)
+        await cancel_after_its_item(jobs, theirs, lambda: client._context.link.query(jobs._ask(size={}).message))
+
+    assert (theirs.copy(), theirs.inspect()["queue"]["unfinished"]) == (["item"], 1)
+
+
+def test_registrations_caches_and_stale_reads(run, name):
+    @run
+    async def _(client):
+        shared = await client.dict(name)
+        async with await shared.cached() as cache:
+            async with await shared.register("a", 1):
+                assert await cache.get("a") == (await shared.get.stale("a")).value == 1
+            assert await cache.copy() == {}
 
 
 @pytest.mark.parametrize("cancellations", [1, 2])

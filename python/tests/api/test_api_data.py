@@ -201,3 +201,12 @@ def test_a_forked_child_has_its_own_session(client, name):
 def test_mistakes_name_their_cause(client, call, error, words):
     with pytest.raises(error, match=words):
         call(client)
+
+
+def test_indexes_are_checked_as_in_a_list(client):
+    items, cells = client.list(), client.array(None, "i", [1, 2])
+    items.extend([1, 2])
+    for call in (items.pop, items.delete, items.get, cells.get, cells.add, lambda at: cells.set(at, 0)):
+        pytest.raises(TypeError, call, None)
+        pytest.raises(IndexError, call, 10**30)
+    assert items[: 10**30] == cells[-(10**30) :] == [1, 2]

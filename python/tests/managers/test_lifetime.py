@@ -190,9 +190,12 @@ def test_auto_release_lets_only_the_holding_process_release(endpoints):
         assert not lock.locked()
 
 
-def test_item_returns_if_an_interrupt_arrives_with_it(manager, monkeypatch):
+@pytest.mark.parametrize("shuts_down", [False, True])
+def test_item_returns_if_an_interrupt_arrives_with_it(manager, monkeypatch, shuts_down):
     queue, wait = manager.Queue(), Call.wait
     queue.put("item")
+    if shuts_down:
+        queue.shutdown()
 
     def interrupted(call, *timeout):
         done = wait(call, *timeout)

@@ -30,6 +30,8 @@ d = m.dict({True: 'a', Point(1, 2): 'b', Color.RED: 1, Job('j'): 2}); d[1.0] = d
 d = m.dict(a=1); i = iter(d); d['b'] = 1; next(i)
 d = m.dict(a=1, b=2); [d.pop(key) for key in d]
 d = m.dict(a=1, b=2); [d.update({key: 0}) for key in d], str(d)
+d = m.dict(); x = []; [call('a', x).append(1) for call in (d.get, d.pop, d.setdefault)], x
+d = m.dict(); d.setdefault('a', m.list()).append(1); d['a'][:]
 m.dict()[[]]
 m.dict().update(1)
 m.dict(m.dict(a=[1]), b=2).copy()

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The classes that `holdfast` exports. Read `plans` first."""
 
+from holdfast._api.caches import CachedDict
 from holdfast._api.cells import Array, Value
 from holdfast._api.client import Client
 from holdfast._api.conditions import Condition
@@ -13,8 +14,9 @@ from holdfast._api.objects import Guard, SharedObject
 from holdfast._api.permits import RateLimiter, Reservation, Semaphore
 from holdfast._api.plans import Blocking
 from holdfast._api.queues import Delivery, Queue
+from holdfast._api.registrations import Registration
 from holdfast._api.signals import Barrier, Event, Latch
-from holdfast._api.steps import Precondition, Step
+from holdfast._api.steps import Precondition, Stale, Step
 from holdfast._api.transactions import Attempt, TransactionResult
 from holdfast._api.watches import Change, ChangeBatch, Watch
 from holdfast._codec import Opaque
@@ -25,6 +27,7 @@ __all__ = [
     "Attempt",
     "Barrier",
     "Blocking",
+    "CachedDict",
     "Change",
     "ChangeBatch",
     "Client",
@@ -49,12 +52,14 @@ __all__ = [
     "RLock",
     "RateLimiter",
     "ReadWriteLock",
+    "Registration",
     "Reservation",
     "Semaphore",
     "SessionState",
     "Set",
     "SharedObject",
     "SortedDict",
+    "Stale",
     "Step",
     "TransactionResult",
     "Value",

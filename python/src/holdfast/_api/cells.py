@@ -7,7 +7,7 @@ import array
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from holdfast._api.lists import as_slice
+from holdfast._api.lists import as_index, as_slice
 from holdfast._api.objects import SharedObject
 from holdfast._api.plans import Blocking, M, Plan, operation
 from holdfast._api.steps import step_operation
@@ -88,7 +88,7 @@ class Array(_Cells[M]):
     def get(self, index: int | slice) -> Plan[Any]:
         """Returns a cell, or a list for a slice. A step cannot have a slice."""
         if not isinstance(index, slice):
-            return self._context.codec.decode((yield self._ask(get={"index": index})).array.value)
+            return self._context.codec.decode((yield self._ask(get={"index": as_index(index)})).array.value)
 
         def advance(query: pb.Query, answer: pb.Answer) -> object:
             query.array.get_range.skip = answer.array.page.next
@@ -106,21 +106,21 @@ class Array(_Cells[M]):
         if isinstance(index, slice):
             yield self._send(set_range={"slice": as_slice(index), "cells": as_cells(self.typecode, value)})
         else:
-            yield self._send(set={"index": index, "value": self._encode(value)})
+            yield self._send(set={"index": as_index(index), "value": self._encode(value)})
 
     @step_operation
     def add(self, index: int, delta: float = 1) -> Plan[Any]:
-        reply = yield self._send(add_and_get={"index": index, "delta": self._encode(delta)})
+        reply = yield self._send(add_and_get={"index": as_index(index), "delta": self._encode(delta)})
         return self._context.codec.decode(reply.array.value)
 
     @step_operation
     def get_and_set(self, index: int, value: Any) -> Plan[Any]:
-        reply = yield self._send(get_and_set={"index": index, "value": self._encode(value)})
+        reply = yield self._send(get_and_set={"index": as_index(index), "value": self._encode(value)})
         return self._context.codec.decode(reply.array.value)
 
     @step_operation
     def compare_and_set(self, index: int, expected: Any, value: Any) -> Plan[bool]:
-        fields = {"index": index, "expected": self._encode(expected), "update": self._encode(value)}
+        fields = {"index": as_index(index), "expected": self._encode(expected), "update": self._encode(value)}
         return bool((yield self._send(compare_and_set=fields)).decided)
 
     def __len__(self) -> int:

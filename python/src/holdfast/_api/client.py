@@ -49,7 +49,7 @@ class BaseClient(Factory[M], Scoped[M]):
         `endpoints` has addresses as "host:port,host:port"; the default is HOLDFAST_ENDPOINTS. `pickle` allows values
         outside the shared model, and so lets each writer of an object run code in this process. The `settings` are
         `name`, `ttl`, `connect_timeout`, `tls`, `ca`, `cert`, `key`, `token`, `token_file`, `user`, `password` and
-        `insecure`. Raises ValueError for a wrong one.
+        `insecure`. Raises ValueError for a wrong value, and TypeError for an unknown name.
         """
         link = Link(Settings.of(endpoints, **settings))
         codec = Codec(pickles=pickle, to_reference=self._reference)

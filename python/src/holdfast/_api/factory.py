@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -89,7 +90,7 @@ class Factory(Bound[M]):
     @operation
     def condition(self, name: str | None, lock: Lock[M]) -> Plan[Condition[M]]:
         """Opens a condition of a Lock, an RLock or a write lock of this client."""
-        if lock._context is not self._context or lock._key or lock._shared:
+        if not isinstance(lock, Lock) or lock._context is not self._context or lock._key or lock._shared:
             raise ValueError(f"{lock!r} has no conditions here. Pass a Lock, an RLock or a write lock of this client.")
         condition: Condition[M] = yield from self._open(name, condition={"lock": lock.id})
         condition.lock = lock
@@ -100,6 +101,7 @@ class Factory(Bound[M]):
         self, name: str | None = None, permits: int = 1, *, bounded: bool = False, owned: bool = True
     ) -> Plan[Semaphore[M]]:
         """Opens a semaphore. Pass `owned=False` if some clients acquire and others release."""
+        permits = operator.index(permits)  # a message would take None as 0
         return self._open(name, semaphore={"permits": permits, "bounded": bounded, "ownership": _ownership(owned)})
 
     @operation
@@ -120,7 +122,7 @@ class Factory(Bound[M]):
 
     @operation
     def latch(self, name: str | None, count: int, *, ttl: float | None = None) -> Plan[Latch[M]]:
-        return self._open(name, ttl, latch={"count": count})
+        return self._open(name, ttl, latch={"count": operator.index(count)})
 
     @operation
     def barrier(
@@ -225,6 +227,8 @@ class Factory(Bound[M]):
         return found
 
     def _id_of(self, obj: SharedObject[Any]) -> int:
+        if not isinstance(obj, SharedObject):
+            raise TypeError(f"{obj!r} is no shared object. Open it with the client first.")
         if obj._context.link.cluster != self._context.link.cluster:
             raise ValueError(f"{obj!r} belongs to another cluster.")
         if isinstance(obj, Lock) and obj._key:

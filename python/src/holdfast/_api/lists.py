@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Iterable, Iterator
 from typing import Any
 
@@ -12,8 +13,14 @@ from holdfast._api.steps import step_operation
 from holdfast._core import pb
 
 
+def as_index(index: int) -> int:
+    """Raises TypeError for None, which a message would take as the index 0."""
+    return max(-(1 << 62), min(operator.index(index), 1 << 62))
+
+
 def as_slice(part: slice) -> pb.Slice:
-    return pb.Slice(start=part.start, stop=part.stop, step=part.step)
+    start, stop, step = (None if each is None else as_index(each) for each in (part.start, part.stop, part.step))
+    return pb.Slice(start=start, stop=stop, step=step)
 
 
 class List(SharedObject[M]):
@@ -29,7 +36,7 @@ class List(SharedObject[M]):
         """Returns `self[index]`. A step cannot have a slice."""
         if isinstance(index, slice):
             return (yield from self._read(index))
-        return (yield from self._context.decode((yield self._ask(get={"index": index})).list.value))
+        return (yield from self._context.decode((yield self._ask(get={"index": as_index(index)})).list.value))
 
     @step_operation
     def set(self, index: int | slice, value: Any) -> Plan[None]:
@@ -37,7 +44,7 @@ class List(SharedObject[M]):
         if isinstance(index, slice):
             yield self._send(set_slice={"slice": as_slice(index), "values": [self._encode(each) for each in value]})
         else:
-            yield self._send(set={"index": index, "value": self._encode(value)})
+            yield self._send(set={"index": as_index(index), "value": self._encode(value)})
 
     @step_operation
     def delete(self, index: int | slice) -> Plan[None]:
@@ -45,12 +52,12 @@ class List(SharedObject[M]):
         if isinstance(index, slice):
             yield self._send(delete_slice={"slice": as_slice(index)})
         else:
-            yield self._send(pop={"index": index})
+            yield self._send(pop={"index": as_index(index)})
 
     @step_operation
     def compare_and_set(self, index: int, expected: Any, value: Any) -> Plan[bool]:
         """Replaces an element if it is the expected one. Returns whether it was."""
-        fields = {"index": index, "expected": self._encode(expected), "value": self._encode(value)}
+        fields = {"index": as_index(index), "expected": self._encode(expected), "value": self._encode(value)}
         return bool((yield self._send(set=fields)).list.done)
 
     @step_operation
@@ -63,11 +70,11 @@ class List(SharedObject[M]):
 
     @step_operation
     def insert(self, index: int, value: Any) -> Plan[None]:
-        yield self._send(insert={"index": index, "values": [self._encode(value)]})
+        yield self._send(insert={"index": as_index(index), "values": [self._encode(value)]})
 
     @step_operation
     def pop(self, index: int = -1) -> Plan[Any]:
-        return (yield from self._context.decode((yield self._take(pop={"index": index})).list.value))
+        return (yield from self._context.decode((yield self._take(pop={"index": as_index(index)})).list.value))
 
     @operation
     def remove(self, value: Any) -> Plan[None]:
@@ -113,7 +120,8 @@ class List(SharedObject[M]):
         return sum(page.list.counted.count for page in pages)
 
     def _find(self, value: Any, start: int, stop: int | None) -> Plan[pb.ListFound]:
-        find = {"value": self._encode(value), "start": start, "stop": stop}
+        find = {"value": self._encode(value), "start": as_index(start)}
+        find["stop"] = None if stop is None else as_index(stop)
         pages = yield from self._pages(lambda query, answer: _go_on(query.list.find, answer.list.found), find=find)
         return pages[-1].list.found
 

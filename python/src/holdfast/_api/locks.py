@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import Any, cast
 
 from holdfast._api.context import Context
@@ -168,8 +168,10 @@ class ReadWriteLock(SharedObject[M]):
 
 
 def lock_all(
-    context: Context, locks: Iterable[Lock[M]], timeout: float | None, lease: float | None
+    context: Context, locks: Sequence[Lock[M]], timeout: float | None, lease: float | None
 ) -> Plan[HoldGroup[M]]:
+    if not all(isinstance(lock, Lock) for lock in locks):
+        raise TypeError("An argument is no lock. For a list of locks, write `lock_all(*locks)`.")
     # The order must be that of the Java client, which compares keys as UTF-16.
     ordered = sorted(dict.fromkeys(locks), key=lambda lock: (lock.id, lock._key.encode("utf-16-be"), lock._shared))
     if any(lock._context is not context for lock in ordered):

@@ -6,8 +6,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from holdfast._api.caches import CachedDict
 from holdfast._api.objects import MISSING, SharedObject
 from holdfast._api.plans import PAGE, Blocking, M, Plan, after, nanos, operation
+from holdfast._api.registrations import Registration
 from holdfast._api.steps import step_operation
 from holdfast._codec import Opaque
 from holdfast._core import pb
@@ -129,6 +131,19 @@ class Dict(_Keyed[M]):
         """Returns a copy and its revision. `watch(after=revision)` has all later changes."""
         yield self._subscribe()
         return (yield from self._copy())
+
+    @operation
+    def cached(self, *, max_bytes: int = 64 << 20, timeout: float = 10) -> Plan[CachedDict[M]]:
+        """Reads a named dict into memory, and keeps it current until `close`.
+
+        An entry counts with its encoded size and 256 bytes. A read waits at most `timeout` seconds for a write.
+        """
+        return CachedDict(self, max_bytes, timeout)._begin()
+
+    @operation
+    def register(self, key: Any, value: Any) -> Plan[Registration[M]]:
+        """Writes a bound entry, and writes it again in each new session. Closes an earlier registration of the key."""
+        return Registration(self, self._entry(key, value))._begin()
 
     def _entry(self, key: Any, value: Any) -> dict[str, pb.Value]:
         return {"key": self._key(key), "value": self._encode(value)}

@@ -62,11 +62,11 @@ class Request:
     """False if the plan itself handles an interrupt."""
     sent: Call | None = None
 
-    def submit(self, link: Link) -> Call:
+    def submit(self, link: Link, blocks: bool = False) -> Call:
         if self.sent is None:
             session = self.session or link.session
             if isinstance(self.message, pb.Query):
-                self.sent = session.submit_query(self.message)
+                self.sent = session.ask(self.message) if blocks else session.submit_query(self.message)
             else:
                 self.sent = session.submit(self.message, waits=self.waits, give_back=self.give_back)
         return self.sent
@@ -107,6 +107,15 @@ class Runner:
 
     def __init__(self, link: Link) -> None:
         self.link = link
+        self.observers: list[Callable[[pb.Command, int], object]] = []
+        """Each gets a completed command and its revision, before the caller does."""
+
+    def result(self, request: Request) -> Any:
+        result = request.call.result()
+        if self.observers and isinstance(request.message, pb.Command):
+            for observer in self.observers.copy():
+                observer(request.message, result.revision)
+        return result
 
     def owner(self) -> int:
         """Returns the tag that identifies the caller as the owner of locks."""
@@ -129,13 +138,17 @@ class Runner:
 
     def _block(self, effect: Effect) -> Any:
         if isinstance(effect, Request):
-            call = effect.submit(self.link)
+            call = effect.submit(self.link, blocks=True)
             if not effect.abandons:
                 call.wait()
-            return call.result()
+            return self.result(effect)
         if isinstance(effect, Sleep):
             return time.sleep(effect.seconds)
-        return effect.function()
+        result = effect.function()
+        if isinstance(result, Coroutine):
+            result.close()
+            raise TypeError("A blocking client cannot await a function. Pass a plain one, or use holdfast.aio.Client.")
+        return result
 
 
 class Bound(Generic[M]):

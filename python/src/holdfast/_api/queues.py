@@ -9,12 +9,11 @@ from typing import Any
 
 from holdfast._api.context import checked
 from holdfast._api.objects import SharedObject
-from holdfast._api.plans import PAGE, M, Plan, Request, Scoped, after, nanos, operation, timeout_nanos
+from holdfast._api.plans import PAGE, Block, M, Plan, Request, Scoped, after, nanos, operation, timeout_nanos
 from holdfast._api.steps import step_operation
 from holdfast._core import pb
-from holdfast._core.call import Call, log
 from holdfast._core.session import Session
-from holdfast.errors import DecodingError, DeliveryLostError, HoldfastError, NotHeldError
+from holdfast.errors import DecodingError, DeliveryLostError, HoldfastError, NotHeldError, QueueShutDownError
 
 
 class Queue(SharedObject[M]):
@@ -50,27 +49,27 @@ class Queue(SharedObject[M]):
     @operation
     def get(self, block: bool = True, timeout: float | None = None) -> Plan[Any]:
         """Waits for an item, and removes it for good. Raises `queue.Empty` after the timeout."""
-        return _only((yield from self._get(1, timeout_nanos(timeout, block), False)))
+        return _only((yield from self._get(1, timeout_nanos(timeout, block))))
 
     @operation
     def get_nowait(self) -> Plan[Any]:
-        return _only((yield from self._get(1, 0, False)))
+        return _only((yield from self._get(1, 0)))
 
     @operation
     def get_many(self, max_items: int, timeout: float | None = None) -> Plan[list[Any]]:
         """Waits for one item, and removes up to `max_items`, 4,000 or about 1 MiB. Returns [] after the timeout."""
-        return self._get(max_items, timeout_nanos(timeout), False)
+        return self._get(max_items, timeout_nanos(timeout))
 
     @operation
     def receive(self, timeout: float | None = None) -> Plan[Delivery[M]]:
         """Waits for an item that returns to the queue unless it is acknowledged. Raises `queue.Empty`."""
-        delivery: Delivery[M] = _only((yield from self._get(1, timeout_nanos(timeout), True)))
+        delivery: Delivery[M] = _only((yield from self._fetch(1, timeout_nanos(timeout), True)))
         return delivery
 
     @operation
     def receive_many(self, max_items: int, timeout: float | None = None) -> Plan[list[Delivery[M]]]:
         """Returns deliveries, with the limits of `get_many`."""
-        return self._get(max_items, timeout_nanos(timeout), True)
+        return self._fetch(max_items, timeout_nanos(timeout), True)
 
     @step_operation
     def ack_many(self, deliveries: Iterable[Delivery[M]]) -> Plan[None]:
@@ -128,7 +127,32 @@ class Queue(SharedObject[M]):
             raise queue.Full
         return int(reply.queue.ticket)
 
-    def _get(self, most: int, timeout: int | None, deliver: bool) -> Plan[list[Any]]:
+    def _get(self, most: int, timeout: int | None) -> Plan[list[Any]]:
+        leftovers = self._context.link.leftovers
+        if leftovers.has(self.id) and (values := (yield from self._left_over(most))):
+            return values
+        try:
+            return (yield from self._fetch(most, timeout, False))
+        except QueueShutDownError:
+            yield Block(lambda: leftovers.settle(self.id))
+            if values := (yield from self._left_over(most)):
+                return values
+            raise
+
+    def _left_over(self, most: int) -> Plan[list[Any]]:
+        if self._fences:
+            check = {"then": [{"query": self._ask(size={}).message}]}
+            yield Request(pb.Command(transaction=check, guards=self._command().guards))
+        leftovers = self._context.link.leftovers
+        values = leftovers.take(self.id, most)
+        try:
+            return (yield from self._context.decode_all(values))
+        except BaseException as error:
+            if not isinstance(error, DecodingError):
+                leftovers.keep(self.id, values)
+            raise
+
+    def _fetch(self, most: int, timeout: int | None, deliver: bool) -> Plan[list[Any]]:
         owner = self._context.runner.owner()
         get = {"max": min(most, PAGE), "timeout_nanos": timeout, "owner_tag": owner, "deliver": deliver}
         request = Request(self._command(get=get), True, self._return if deliver else self._put_back)
@@ -150,18 +174,7 @@ class Queue(SharedObject[M]):
         session.submit(pb.Command(queue={"object": self.id, "nack": {"ids": ids}}))
 
     def _put_back(self, reply: pb.Reply, session: Session) -> None:
-        """Appends the items of an interrupted `get`. Only deliveries can return to their positions."""
-
-        def count_once(put: Call) -> None:
-            try:
-                put.result()
-                session.submit(pb.Command(queue={"object": self.id, "task_done": {"count": len(values)}}))
-            except HoldfastError as error:
-                log.error("items of an interrupted get are lost queue=%r items=%d cause=%s", self, len(values), error)
-
-        values = [item.value for item in reply.queue.items.items]
-        command = pb.Command(queue={"object": self.id, "put": {"values": values}})
-        session.submit(command, waits=True).add_done_callback(count_once)
+        self._context.link.leftovers.put_back(session, self.id, [item.value for item in reply.queue.items.items])
 
     def _settle(self, deliveries: list[Delivery[M]], verb: str, **fields: Any) -> Plan[None]:
         def settled(*_: object) -> None:

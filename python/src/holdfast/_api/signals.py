@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Callable
 
 from holdfast._api.objects import SharedObject
@@ -53,7 +54,7 @@ class Latch(_Signal[M]):
     @step_operation
     def try_set_count(self, count: int) -> Plan[bool]:
         """Sets the count if it is zero. Returns whether it was."""
-        return bool((yield self._send(try_set_count={"count": count})).decided)
+        return bool((yield self._send(try_set_count={"count": operator.index(count)})).decided)
 
     @step_operation
     def count(self) -> Plan[int]:

@@ -9,11 +9,20 @@ from dataclasses import dataclass
 from typing import Any, Concatenate, Generic, TypeVar, overload
 
 from holdfast._api.context import Context
-from holdfast._api.plans import Async, Blocking, Bound, P, Plan, Request, T
+from holdfast._api.plans import Async, Block, Blocking, Bound, P, Plan, Request, T
 from holdfast._core import pb
 from holdfast._core.call import Call
 
 R = TypeVar("R")
+S = TypeVar("S")
+
+
+@dataclass(frozen=True)
+class Stale(Generic[T]):
+    """Result of a stale read. `age` is an upper bound on its staleness, in seconds."""
+
+    value: T
+    age: float
 
 
 @dataclass(frozen=True)
@@ -22,6 +31,10 @@ class Precondition:
 
     _context: Context
     _message: pb.Comparison
+
+    def __bool__(self) -> bool:
+        """Refuses `a and b`, which would drop a condition."""
+        raise TypeError("Only a transaction evaluates a condition. List each one in `when`, without `and` or `or`.")
 
 
 class Step(Generic[T]):
@@ -43,7 +56,7 @@ class Step(Generic[T]):
             raise ValueError("This call sends nothing, so it cannot be a step. Leave it out.")
         return plan, request
 
-    def _finish(self, call: Call, result: Any) -> Plan[T]:
+    def _finish(self, call: Call | None, result: Any) -> Plan[T]:
         """Continues the plan with the reply, answer or exception of its request."""
         plan, request = self._begin() if self._reads else (self._plan, self._request)
         request.sent = call
@@ -57,6 +70,12 @@ class Step(Generic[T]):
                 result = yield effect
             except Exception as error:
                 result = error
+
+    def _stale(self) -> Plan[Stale[T]]:
+        if not self._reads:
+            raise TypeError("This call changes an object. Only a read can be stale.")
+        read = yield Block(lambda: self._target._context.link.stale.read(self._request.message))
+        return Stale((yield from self._finish(None, read.answer)), read.age_nanos / 1e9)
 
     def _condition(self, operator: str, operand: pb.Value | None) -> Precondition:
         if not self._reads:
@@ -94,7 +113,7 @@ class Step(Generic[T]):
         return self._compared("AT_LEAST", number)
 
 
-class StepMethod(Generic[P, T, R]):
+class StepMethod(Generic[P, T, R, S]):
     def __init__(self, target: Bound[Any], plan: Callable[..., Plan[T]]) -> None:
         self._target, self._plan, self.__doc__ = target, plan, plan.__doc__
 
@@ -107,6 +126,14 @@ class StepMethod(Generic[P, T, R]):
         start = functools.partial(self._plan, self._target, *args, **kwargs)
         return Step(self._target, start, of_revision=self._plan.__name__ == "revision")
 
+    def stale(self, *args: P.args, **kwargs: P.kwargs) -> S:
+        """Reads from any node, also without a leader. A later read may return an older state.
+
+        Raises ClusterUnavailableError if no node that has the object answers, each within 2 s.
+        """
+        result: S = self._target._context.runner.run(self.step(*args, **kwargs)._stale())
+        return result
+
 
 class StepOperation(Generic[P, T]):
     """Turns a plan into a method that can also be a step. Only its first request may change anything."""
@@ -115,9 +142,11 @@ class StepOperation(Generic[P, T]):
         self._plan = plan
 
     @overload
-    def __get__(self, target: Bound[Blocking], owner: object) -> StepMethod[P, T, T]: ...
+    def __get__(self, target: Bound[Blocking], owner: object) -> StepMethod[P, T, T, Stale[T]]: ...
     @overload
-    def __get__(self, target: Bound[Async], owner: object) -> StepMethod[P, T, Coroutine[Any, Any, T]]: ...
+    def __get__(
+        self, target: Bound[Async], owner: object
+    ) -> StepMethod[P, T, Coroutine[Any, Any, T], Coroutine[Any, Any, Stale[T]]]: ...
     def __get__(self, target: Any, owner: object = None) -> Any:
         return self._plan if target is None else StepMethod(target, self._plan)  # `help` shows the plan
 

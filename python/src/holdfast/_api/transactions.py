@@ -47,6 +47,8 @@ def _message(context: Context, step: Step[Any]) -> pb.TransactionStep:
 
 
 def _condition(context: Context, condition: Precondition | Fence) -> pb.TransactionCondition:
+    if isinstance(condition, bool | Step):
+        raise TypeError(f"A {type(condition).__name__} is no condition. Write `d.get.step(key).equals(value)`.")
     if not isinstance(condition, Precondition):
         return pb.TransactionCondition(held=guard_of(condition))
     if condition._context is not context:

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import math
 import threading
@@ -16,6 +17,7 @@ from holdfast._api.context import Context, checked
 from holdfast._api.plans import Async, Block, Blocking, M, Plan, Request, Scoped, operation, timeout_nanos
 from holdfast._core import pb
 from holdfast._core.watch import WatchStream
+from holdfast.errors import HoldfastError
 
 _TYPES = {"value": "set", "flag": "set", "count": "set", None: "changed"}
 _SLICE_SECONDS = 1.0  # bounds the life of the thread of a cancelled task
@@ -112,9 +114,10 @@ class Watch(Scoped[M]):
         """Keeps the response in the watch, because a cancelled task does not get the result of this method."""
         if self._receiving.acquire(timeout=seconds):
             try:
-                if not self._batches and (response := self._stream.next(seconds)) is not None:
+                while not self._batches and (response := self._stream.next(seconds)) is not None:
                     self._batches.extend(response.batches)
                     self._through = response.through
+                    seconds = 0  # a change may have arrived behind these reports of progress
             finally:
                 self._receiving.release()
 
@@ -160,4 +163,7 @@ def start_watch(
     if object_id and after is None:  # a deleted object would never report its end
         yield Request(pb.Query(inspect={"object": object_id}))
     start = pb.StartWatch(feed=feed, after=revision if after is None else after, key_prefix=key_prefix)
-    return Watch(context, start, object_id)
+    watch: Watch[Any] = Watch(context, start, object_id)
+    with contextlib.suppress(HoldfastError):  # `poll` gets it again
+        yield Block(functools.partial(watch._receive, _SLICE_SECONDS))  # connects, so that `poll(0)` finds changes
+    return watch

@@ -43,6 +43,17 @@ def canonical(key: Any, faithful: bool) -> pb.Value:
     return _tagged("unique", _plain(os.urandom(16)))
 
 
+def identity(key: pb.Value) -> object:
+    """Returns a hashable object that is equal for those keys that are equal in the cluster."""
+    kind = key.WhichOneof("kind")
+    if kind == "list":
+        is_set = key.list.flavor in (pb.ListValue.SET, pb.ListValue.FROZEN_SET)
+        return is_set, tuple(map(identity, key.list.elements))
+    if kind == "map":
+        return frozenset((identity(each.key), identity(each.value)) for each in key.map.entries)
+    return (pb.Value(**{kind: getattr(key, kind)}) if key.original or key.fingerprint else key).SerializeToString()
+
+
 class _Forms:
     def __init__(self) -> None:
         self.doubtful = False

@@ -6,6 +6,7 @@ from __future__ import annotations
 import collections.abc
 import types
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from multiprocessing.reduction import ForkingPickler
 from typing import Any
 
 from holdfast._core import pb
@@ -30,6 +31,11 @@ SetProxy: Any = getattr(standard, "SetProxy", None) or collections.abc.MutableSe
     type("SetProxy", (standard.BaseProxy,), {"__class_getitem__": classmethod(types.GenericAlias)})
 )
 """The standard proxy of a set, or a substitute before Python 3.14."""
+
+
+def _returned(default: object) -> Any:
+    """Returns a copy, as the standard manager does. A program may change it, and pass the original again."""
+    return default if default is None or default is _ABSENT else ForkingPickler.loads(ForkingPickler.dumps(default))
 
 
 class Dict(Referent):
@@ -90,7 +96,7 @@ class Dict(Referent):
 
     def get(self, key: object, default: object = None, /) -> Any:
         found = read(self.anchor, self.query(get={"key": self._key(key)}), lambda a: optional(a.dict.found, "value"))
-        return found[0] if found else default
+        return found[0] if found else _returned(default)
 
     def getitem(self, key: object, /) -> Any:
         if (found := self.get(key, _ABSENT)) is _ABSENT:
@@ -109,7 +115,7 @@ class Dict(Referent):
         _, found = self._take(remove={"key": self._key(key)})
         if not found and default is _ABSENT:
             raise KeyError(key)
-        return found[0] if found else default
+        return found[0] if found else _returned(default)
 
     def popitem(self) -> tuple[Any, Any]:
         reply, found = self._take(pop_item=pb.DictPopItem())
@@ -118,7 +124,7 @@ class Dict(Referent):
     def setdefault(self, key: object, default: object = None, /) -> Any:
         with Encoder(self.anchor) as encode:
             _, found = self._take(put_if_absent={"key": self._key(key), "value": encode(default)})
-        return found[0] if found else default
+        return found[0] if found else _returned(default)
 
     def update(self, other: Any = (), /, **more: object) -> None:
         with Encoder(self.anchor) as encode:

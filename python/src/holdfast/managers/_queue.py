@@ -12,7 +12,7 @@ from holdfast._core.session import Session
 from holdfast.errors import OverReleaseError, QueueShutDownError
 from holdfast.managers._anchor import Anchor, nanos
 from holdfast.managers._proxy import Referent, standard
-from holdfast.managers._values import Encoder, in_batches, release, take
+from holdfast.managers._values import Encoder, decode, in_batches, release, take
 
 ShutDown: type[Exception] = getattr(queue, "ShutDown", QueueShutDownError)
 """`queue.ShutDown`, or a substitute before Python 3.13."""
@@ -54,21 +54,27 @@ class Queue(Referent):
         if block and timeout is not None and timeout < 0:
             raise ValueError(_NEGATIVE)
         command = self.command(get=pb.QueueGet(max=1, timeout_nanos=nanos(timeout) if block else 0))
+        if items := self._left_over():
+            return items[0]
         with contextlib.suppress(QueueShutDownError):
             _, items = take(self.anchor, command, _items, waits=True, give_back=self._put_back, repeats=True)
             if not items:
                 raise queue.Empty
             return items[0]
+        self.anchor.link.leftovers.settle(self.id)
+        if items := self._left_over():
+            return items[0]
         raise ShutDown
 
+    def _left_over(self) -> list[Any]:
+        values = self.anchor.link.leftovers.take(self.id, 1)
+        try:
+            return values and decode(self.anchor, values)
+        finally:
+            release(self.anchor.link.session, values)
+
     def _put_back(self, reply: pb.Reply, session: Session) -> None:
-        """Appends an item that has arrived for an interrupted `get`. It stays one unfinished task."""
-
-        def finish(_: object) -> None:
-            session.submit(self.command(task_done={"count": 1}))
-            release(session, _items(reply))
-
-        session.submit(self.command(put={"values": _items(reply)}), waits=True).add_done_callback(finish)
+        self.anchor.link.leftovers.put_back(session, self.id, _items(reply), release)
 
     def put_nowait(self, item: object) -> None:
         self.put(item, False)
