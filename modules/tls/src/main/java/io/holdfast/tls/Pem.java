@@ -38,6 +38,9 @@ public final class Pem {
     /** Pattern of the start of PKCS #12 in hexadecimal digits: a sequence, its length, and the version 3. */
     private static final Pattern PKCS12 = Pattern.compile("30(80|81..|82....|83......)020103");
 
+    /** Pattern of the header with the cipher and the initialization vector of a block (RFC 1421). */
+    private static final Pattern DEK_INFO = Pattern.compile("DEK-Info:\\h*([\\w-]+),(\\p{XDigit}*)");
+
     private Pem() {}
 
     private interface Parser<T> {
@@ -54,6 +57,7 @@ public final class Pem {
                 file,
                 "certificates in PEM or DER format, or with their key in PKCS #12",
                 "(X509 )?CERTIFICATE|PKCS.*",
+                password,
                 bytes -> isStore(bytes)
                         ? stored(bytes, password).chain()
                         : CertificateFactory.getInstance("X.509")
@@ -73,6 +77,7 @@ public final class Pem {
                         file,
                         "an RSA, EC or Ed25519 key in PKCS #1, SEC1, PKCS #8 or PKCS #12 format",
                         ".*PRIVATE KEY",
+                        password,
                         bytes -> List.of(
                                 isStore(bytes) ? stored(bytes, password).key() : PrivateKeys.parse(bytes, password)))
                 .get(0);
@@ -84,6 +89,7 @@ public final class Pem {
                 file,
                 "certificate revocation lists in PEM or DER format",
                 ".*CRL|PKCS.*",
+                new char[0],
                 bytes -> CertificateFactory.getInstance("X.509").generateCRLs(new ByteArrayInputStream(bytes)).stream()
                         .map(X509CRL.class::cast)
                         .toList());
@@ -109,7 +115,7 @@ public final class Pem {
         return KeyChain.of(store, password);
     }
 
-    private static <T> List<T> read(Path file, String expected, String labels, Parser<T> parser) {
+    private static <T> List<T> read(Path file, String expected, String labels, char[] password, Parser<T> parser) {
         byte[] bytes;
         try {
             bytes = TextInput.bytes(file, MAX_BYTES);
@@ -118,7 +124,7 @@ public final class Pem {
         }
         List<T> all = new ArrayList<>();
         try {
-            for (byte[] block : blocks(bytes, labels)) {
+            for (byte[] block : blocks(bytes, labels, password)) {
                 all.addAll(parser.parse(block));
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -141,7 +147,8 @@ public final class Pem {
     }
 
     /** Returns the content of the blocks whose labels match, or the whole file if it has no block. */
-    private static List<byte[]> blocks(byte[] bytes, String labels) throws IOException, NoSuchAlgorithmException {
+    private static List<byte[]> blocks(byte[] bytes, String labels, char[] password)
+            throws IOException, GeneralSecurityException {
         String text;
         try {
             text = TextInput.decode(bytes);
@@ -157,13 +164,19 @@ public final class Pem {
                 throw new EOFException();
             }
             if (begin.group(1).matches(labels)) {
-                String body = text.substring(begin.end(), end);
-                if (body.contains("DEK-Info:")) {
-                    throw new NoSuchAlgorithmException();
-                }
-                blocks.add(Base64.getDecoder().decode(body.replaceAll("\\s", "")));
+                blocks.add(content(text.substring(begin.end(), end), password));
             }
         }
         return end == 0 ? List.of(bytes) : blocks;
+    }
+
+    private static byte[] content(String body, char[] password) throws GeneralSecurityException {
+        Matcher header = DEK_INFO.matcher(body);
+        boolean isEncrypted = header.find();
+        byte[] bytes = Base64.getDecoder()
+                .decode(body.substring(isEncrypted ? header.end() : 0).replaceAll("\\s", ""));
+        return isEncrypted
+                ? PrivateKeys.decrypt(bytes, header.group(1), HexFormat.of().parseHex(header.group(2)), password)
+                : bytes;
     }
 }

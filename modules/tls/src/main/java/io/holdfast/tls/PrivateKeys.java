@@ -2,8 +2,11 @@
 package io.holdfast.tls;
 
 import java.math.BigInteger;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
@@ -50,7 +53,17 @@ final class PrivateKeys {
             "60864801650304012a",
             new Encryption("AES", 256));
 
-    private record Encryption(String algorithm, int bits) {}
+    private record Encryption(String algorithm, int bits) {
+        @SuppressWarnings("InsecureCryptoUsage") // the file names its cipher
+        Cipher decrypting(byte[] secret, byte[] vector) throws GeneralSecurityException {
+            Cipher cipher = Cipher.getInstance(algorithm + "/CBC/PKCS5Padding");
+            cipher.init(
+                    Cipher.DECRYPT_MODE,
+                    new SecretKeySpec(secret, 0, bits / 8, algorithm),
+                    new IvParameterSpec(vector));
+            return cipher;
+        }
+    }
 
     private PrivateKeys() {}
 
@@ -77,6 +90,31 @@ final class PrivateKeys {
                 });
     }
 
+    /** Returns the plain PKCS #8 of a key with the header {@code DEK-Info}. Fails as {@link #parse} does. */
+    static byte[] decrypt(byte[] bytes, String name, byte[] vector, char[] password) throws GeneralSecurityException {
+        Encryption encryption = switch (name) {
+            case "DES-EDE3-CBC" -> new Encryption("DESede", 192);
+            case "AES-128-CBC", "AES-192-CBC", "AES-256-CBC" ->
+                new Encryption("AES", Integer.parseInt(name.substring(4, 7)));
+            default -> throw new NoSuchAlgorithmException();
+        };
+        // This is OpenSSL's EVP_BytesToKey with one iteration. The salt is the start of the vector.
+        MessageDigest md5 = MessageDigest.getInstance("MD5");
+        byte[] secret = new byte[32];
+        for (int done = 0; done < secret.length; done += 16) {
+            md5.update(secret, 0, done);
+            md5.update(StandardCharsets.UTF_8.encode(CharBuffer.wrap(password)));
+            md5.update(vector, 0, 8);
+            md5.digest(secret, done, 16);
+        }
+        Cipher cipher = encryption.decrypting(secret, vector);
+        try {
+            return parse(cipher.doFinal(bytes), password).getEncoded();
+        } catch (GeneralSecurityException | RuntimeException e) { // one of 256 wrong passwords gives a valid padding
+            throw new UnrecoverableKeyException();
+        }
+    }
+
     private static byte[] wrap(byte[] key, byte[]... algorithm) {
         return Der.encode(Der.SEQUENCE, VERSION_0, Der.encode(Der.SEQUENCE, algorithm), Der.encode(Der.OCTETS, key));
     }
@@ -93,7 +131,6 @@ final class PrivateKeys {
     }
 
     /** Returns the cipher of RFC 8018. The PBES2 of the JDK lacks Triple DES, which OpenSSL 3.0 uses for requests. */
-    @SuppressWarnings("InsecureCryptoUsage") // the file names its cipher
     private static Cipher cipher(Der scheme, char[] password) throws GeneralSecurityException {
         if (!scheme.at(0).hex().equals(PBES2) || !scheme.at(1).at(0).at(0).hex().equals(PBKDF2)) {
             throw new NoSuchAlgorithmException();
@@ -111,11 +148,6 @@ final class PrivateKeys {
         byte[] secret = SecretKeyFactory.getInstance("PBKDF2WithHmac" + hash)
                 .generateSecret(new PBEKeySpec(password, derivation.at(0).content, iterations, encryption.bits()))
                 .getEncoded();
-        Cipher cipher = Cipher.getInstance(encryption.algorithm() + "/CBC/PKCS5Padding");
-        cipher.init(
-                Cipher.DECRYPT_MODE,
-                new SecretKeySpec(secret, encryption.algorithm()),
-                new IvParameterSpec(scheme.at(1).at(1).at(1).content));
-        return cipher;
+        return encryption.decrypting(secret, scheme.at(1).at(1).at(1).content);
     }
 }

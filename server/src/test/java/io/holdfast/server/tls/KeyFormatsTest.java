@@ -49,9 +49,11 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PKCS8Generator;
+import org.bouncycastle.openssl.jcajce.JcaMiscPEMGenerator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8EncryptorBuilder;
+import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OutputEncryptor;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -158,6 +160,22 @@ class KeyFormatsTest {
                 requirePassword(file(pem(own.certificate(), new JcaPKCS8Generator(own.key(), encryptor))), own);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DES-EDE3-CBC", "AES-128-CBC", "AES-192-CBC", "AES-256-CBC"})
+    void keyWithDekInfo_needsItsPassword(String cipher) throws Exception {
+        Issued own = IDENTITIES.get("RSA");
+        String text = pem(
+                own.certificate(),
+                new JcaMiscPEMGenerator(
+                        own.key(),
+                        new JcePEMEncryptorBuilder(cipher)
+                                .setProvider(new BouncyCastleProvider())
+                                .build(PASSWORD)));
+
+        assertThat(text).contains("DEK-Info: " + cipher);
+        requirePassword(file(text.replace("\n", "\r\n")), own);
     }
 
     @Test
