@@ -43,7 +43,13 @@ public final class DictQueryHandler {
             case CONTAINS_KEY ->
                 containsKey(context.view(), dict, query.getContainsKey().getKey());
             case SIZE -> answer(DictAnswer.newBuilder().setSize(dict.getSize()));
-            case PAGE -> page(context.view(), dict, query.getPage());
+            case PAGE -> {
+                Answer.Builder page = page(context.view(), dict, query.getPage());
+                if (query.getPage().getLifetimes() && page.hasDict()) {
+                    addLifetimes(context, dict, page.getDictBuilder().getEntriesBuilder());
+                }
+                yield page;
+            }
             case RANGE -> range(context.view(), dict, query.getRange());
             case QUESTION_NOT_SET -> QueryRefusals.unsupported();
         };
@@ -92,6 +98,15 @@ public final class DictQueryHandler {
             }
         }
         return answer(DictAnswer.newBuilder().setEntries(entries.setNext(after)));
+    }
+
+    private static void addLifetimes(ReadContext context, DictRow dict, DictEntries.Builder page) {
+        for (MapEntry entry : page.getEntriesList()) {
+            DictEntryRow row = context.view().require(Tables.DICT_ENTRIES, DictKeys.entry(dict, entry.getKey()));
+            page.addLifetimesBuilder()
+                    .setTtlNanos(row.getDeadline() == 0 ? 0 : Math.max(1, row.getDeadline() - context.now()))
+                    .setBound(row.getSession() != 0);
+        }
     }
 
     private static Answer.Builder invalidLimit(int limit) {

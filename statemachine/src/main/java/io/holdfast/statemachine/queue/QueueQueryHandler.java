@@ -32,19 +32,24 @@ final class QueueQueryHandler {
         return switch (query.getQuestionCase()) {
             case SIZE ->
                 answer(QueueAnswer.newBuilder().setSize(queue.getSize()).setDelayed(queue.getDelayed()));
-            case PAGE -> page(context.view(), queue, query.getPage());
+            case PAGE -> page(context, queue, query.getPage());
             case FIND -> find(context.view(), queue, query.getFind());
             case QUESTION_NOT_SET -> QueryRefusals.unsupported();
         };
     }
 
-    private static Answer.Builder page(View view, QueueRow queue, QueuePage page) {
+    private static Answer.Builder page(ReadContext context, QueueRow queue, QueuePage page) {
         if (page.getLimit() < 1 || page.getLimit() > Limits.PAGE_ROWS || page.getAfter() < 0) {
             return QueryRefusals.malformed("a page must have 1 to " + Limits.PAGE_ROWS + " items, not "
                     + page.getLimit() + ", and must begin behind the 'next' of another page");
         }
-        return answer(QueueAnswer.newBuilder()
-                .setItems(QueueReader.page(view, queue, page.getAfter(), Math.min(page.getLimit(), PAGE_ITEMS))));
+        int limit = Math.min(page.getLimit(), PAGE_ITEMS);
+        return answer(
+                page.hasWithheld()
+                        ? QueueAnswer.newBuilder()
+                                .setWithheld(QueueReader.withheld(context, queue, page.getWithheld(), limit))
+                        : QueueAnswer.newBuilder()
+                                .setItems(QueueReader.page(context.view(), queue, page.getAfter(), limit)));
     }
 
     private static Answer.Builder find(View view, QueueRow queue, QueueFind find) {

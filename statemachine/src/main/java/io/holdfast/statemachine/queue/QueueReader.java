@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.QueueFound;
 import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.QueueItems;
+import io.holdfast.protocol.v1.QueueWithheld;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
@@ -74,6 +78,31 @@ final class QueueReader {
             return true;
         });
         return page.setNext(next).build();
+    }
+
+    /** Returns some deliveries or delayed items behind a key. The keys of deliveries are the lower ones. */
+    static QueueWithheld withheld(ReadContext context, QueueRow queue, ByteString after, int limit) {
+        List<View.Row<QueueItemRow>> rows =
+                behind(context.view(), Tables.QUEUE_DELIVERIES, queue.getDeliveries(), after, limit);
+        boolean isDelayed = rows.isEmpty() && queue.getDelayed() > 0;
+        if (isDelayed) {
+            rows = behind(context.view(), Tables.QUEUE_DELAYED, queue.getContents(), after, limit);
+        }
+        QueueWithheld.Builder page = QueueWithheld.newBuilder();
+        for (View.Row<QueueItemRow> row : rows) {
+            page.addValues(row.row().getValue())
+                    .addDelayNanos(isDelayed ? Math.max(1, row.key().number(1) - context.now()) : 0)
+                    .setNext(row.key().toByteString());
+        }
+        return page.build();
+    }
+
+    private static List<View.Row<QueueItemRow>> behind(
+            View view, Table<QueueItemRow> table, long contents, ByteString after, int limit) {
+        Key own = table.key(contents);
+        Key next = Key.of(after).next();
+        Key from = next.compareTo(own) < 0 ? own : next; // a client may send the key of another queue
+        return from.startsWith(own) ? view.some(table, from, own.afterPrefix(), limit) : List.of();
     }
 
     /** Searches at most {@code limit} items behind that order for the first item that is equal to the value. */
