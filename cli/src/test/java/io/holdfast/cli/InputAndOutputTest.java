@@ -99,7 +99,12 @@ class InputAndOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"queue, queue get % --timeout 0s", "event, watch % --timeout 0s", "dict, set % a b", "lock, lock % true"
+    @CsvSource({
+        "queue, queue get % --timeout 0s",
+        "event, watch % --timeout 0s",
+        "dict, set % a b",
+        "lock, lock % true",
+        "election, elect % --lock-delay 2s true"
     })
     void newObject_isReportedOnce(String kind, String command) {
         String line = command.replace("%", "new/" + kind);
@@ -166,6 +171,28 @@ class InputAndOutputTest {
         assertThat(Json.read(run("get many/dict --stream").out()))
                 .isEqualTo(client.sortedDict("many/dict").copy());
         assertThat(run("get many/dict --prefix k2499 --stream").out()).isEqualTo("{\"k2499\":\"k2499\"}\n");
+    }
+
+    @Test
+    void configuration_mayBePiped_butNotBesideAValue() {
+        byte[] yaml = ("cluster: piped\nnodes: {n1: {client: '"
+                        + holdfast.cluster().connectString() + "', raft: 127.0.0.1:2, http: 127.0.0.1:3, data: d}}")
+                .getBytes(UTF_8);
+
+        assertThat(run("config check --config -", yaml).out())
+                .contains(Path.of("d").toAbsolutePath().toString());
+        assertThat(run("set configured a b --config -", yaml).code()).isZero();
+        assertThat(run("set configured a - --config -", yaml).errors()).contains("name a file for one of the two");
+        assertThat(client.dict("configured").get("a")).isEqualTo("b");
+        assertThat(run("up --config -", yaml).errors()).contains("cannot read '--config -'");
+    }
+
+    @Test
+    void ls_alignsLongKinds() {
+        client.set("aligned/a");
+        client.readWriteLock("aligned/b");
+
+        assertThat(run("ls aligned/").out().lines().map(String::length)).containsExactly(37, 37);
     }
 
     @Test

@@ -13,8 +13,8 @@ import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.CommandFailedException;
 import io.holdfast.server.remote.MemberConnection;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,17 +28,21 @@ public final class SessionsCommand extends CommandGroup {
     static final class Listing extends ClusterSubcommand {
         @Override
         public Integer call() {
-            List<SessionSummary> sessions = new ArrayList<>();
-            try (ClusterConnection cluster = connect()) {
-                MemberConnection leader = cluster.leader(PATIENCE);
-                long after = 0;
-                while (sessions.addAll(page(leader, after))) {
-                    after = sessions.get(sessions.size() - 1).getSession();
-                }
-            }
             TextTable table = new TextTable(
                     "SESSION", "USER", "CLIENT", "HOST", "TTL", "HOLDINGS", "HANDLES", "WAITS", "OLDEST WAIT");
-            sessions.forEach(each -> table.row(
+            try (ClusterConnection cluster = connect()) {
+                MemberConnection leader = cluster.leader(PATIENCE);
+                Stream<SessionSummary> sessions = Stream.iterate(
+                                page(leader, 0),
+                                page -> !page.isEmpty(),
+                                page -> page(leader, page.get(page.size() - 1).getSession()))
+                        .flatMap(List::stream);
+                return printRows(table, sessions.iterator(), each -> addRow(table, each));
+            }
+        }
+
+        private static void addRow(TextTable table, SessionSummary each) {
+            table.row(
                     each.getSession(),
                     each.getUser().isEmpty() ? "-" : each.getUser(),
                     each.getClientName(),
@@ -47,8 +51,7 @@ public final class SessionsCommand extends CommandGroup {
                     each.getHoldings(),
                     each.getHandles(),
                     each.getWaits(),
-                    each.getWaits() == 0 ? "-" : UnitFormat.seconds(each.getOldestWaitNanos())));
-            return print(table, sessions);
+                    each.getWaits() == 0 ? "-" : UnitFormat.seconds(each.getOldestWaitNanos()));
         }
 
         private static List<SessionSummary> page(MemberConnection leader, long after) {

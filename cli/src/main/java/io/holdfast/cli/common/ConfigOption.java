@@ -13,7 +13,7 @@ public final class ConfigOption {
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description =
-                    "The configuration file of the cluster. Default: $$HOLDFAST_CONFIG, or conf/holdfast.yaml in the folder of Holdfast.")
+                    "The configuration file of the cluster, or - for standard input. Default: $$HOLDFAST_CONFIG, or conf/holdfast.yaml in the folder of Holdfast.")
     private @Nullable Path file;
 
     boolean isGiven() {

@@ -4,7 +4,9 @@ package io.holdfast.cli.common;
 import io.holdfast.protocol.text.Printable;
 import io.holdfast.server.remote.CommandFailedException;
 import java.io.PrintWriter;
+import java.util.Iterator;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,6 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(mixinStandardHelpOptions = true, versionProvider = ReleaseVersion.class)
 public abstract class Subcommand implements Callable<Integer> {
     private static final int BUFFER_CHARACTERS = 8_192;
+    private static final int BUFFER_ROWS = 1_000;
 
     private enum Format {
         TEXT,
@@ -49,6 +52,20 @@ public abstract class Subcommand implements Callable<Integer> {
             return printLine(StandardStreams.isOutputTerminal() ? Printable.lines(text) : text);
         }
         return printJson(value);
+    }
+
+    /** Prints a table or a JSON array, and keeps only a part of it in memory. */
+    protected final <T> int printRows(TextTable table, Iterator<T> elements, Consumer<T> addRow) {
+        if (format == Format.JSON) {
+            return printJson(elements);
+        }
+        do {
+            for (int row = 0; row < BUFFER_ROWS && elements.hasNext(); row++) {
+                addRow.accept(elements.next());
+            }
+            printLine(table.drain());
+        } while (elements.hasNext());
+        return ExitCode.OK;
     }
 
     private int printJson(@Nullable Object data) {

@@ -4,20 +4,23 @@ package io.holdfast.cli.common;
 import io.holdfast.protocol.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Table of text with aligned columns. */
 public final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
+    private final int[] widths;
 
     public TextTable(String... headings) {
-        rows.add(List.of(headings));
+        widths = new int[headings.length];
+        row((Object[]) headings);
     }
 
     public TextTable row(Object... cells) {
         List<String> row = new ArrayList<>();
         for (Object cell : cells) {
-            row.add(Printable.line(String.valueOf(cell)));
+            String text = Printable.line(String.valueOf(cell));
+            widths[row.size()] = Math.max(widths[row.size()], text.length());
+            row.add(text);
         }
         rows.add(row);
         return this;
@@ -25,7 +28,6 @@ public final class TextTable {
 
     @Override
     public String toString() {
-        int[] widths = IntStream.range(0, rows.get(0).size()).map(this::width).toArray();
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();
@@ -38,11 +40,10 @@ public final class TextTable {
         return text.toString().stripTrailing();
     }
 
-    private int width(int column) {
-        return rows.stream()
-                .filter(row -> column < row.size())
-                .mapToInt(row -> row.get(column).length())
-                .max()
-                .orElse(0);
+    /** Returns the text, and removes its rows. The columns of later rows are at least as wide. */
+    String drain() {
+        String text = toString();
+        rows.clear();
+        return text;
     }
 }

@@ -4,6 +4,7 @@ package io.holdfast.cli.node;
 import io.holdfast.cli.common.ConfigOption;
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.LoginOptions;
+import io.holdfast.cli.common.StandardStreams;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.cli.common.TextTable;
 import io.holdfast.protocol.v1.NodeState;
@@ -57,6 +58,9 @@ public final class UpCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        if (StandardStreams.areNamedBy(option.file())) {
+            throw usage("nodes in the background cannot read '--config -'; name a file, or use 'holdfast node'");
+        }
         ClusterConfig config = option.read();
         config.warnings().forEach(this::warn);
         NodeLaunch.prepare(this::warn);

@@ -6,9 +6,11 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.election.ElectionOptions;
 import io.holdfast.client.election.Leadership;
 import io.holdfast.client.election.SharedElection;
+import io.holdfast.client.inspect.ObjectInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,11 +54,13 @@ public final class ElectCommand extends ProgramSubcommand {
 
     @Override
     int run(HoldfastClient client) throws InterruptedException {
-        SharedElection<Object> election = lockDelay != null
-                ? open(client, lockDelay)
-                : find(client)
-                        .map(found -> election(client, found))
-                        .orElseGet(() -> created("election", open(client, ElectionOptions.DEFAULT.lockDelay())));
+        Optional<ObjectInfo> found = find(client);
+        SharedElection<Object> election = found.isPresent() && lockDelay == null
+                ? election(client, found.get())
+                : open(client, lockDelay != null ? lockDelay : ElectionOptions.DEFAULT.lockDelay());
+        if (found.isEmpty()) {
+            reportCreated("election");
+        }
         try (Leadership<Object> term = election.tryCampaign(value, timeout)) {
             if (term == null) {
                 return timedOut("'" + name + "' was not won in time; 'inspect' shows its leader");

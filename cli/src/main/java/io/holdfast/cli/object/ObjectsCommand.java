@@ -38,7 +38,7 @@ public final class ObjectsCommand extends ClusterSubcommand {
                         .getNames();
                 for (NamedObject object : page.getObjectsList()) {
                     print(
-                            "%-9s %10d  %s"
+                            "%-15s %10d  %s"
                                     .formatted(
                                             InspectionText.kind(object.getKind()),
                                             object.getObject(),

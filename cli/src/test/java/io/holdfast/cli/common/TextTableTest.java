@@ -7,6 +7,14 @@ import org.junit.jupiter.api.Test;
 
 class TextTableTest {
     @Test
+    void drainedTable_keepsItsWidths() {
+        TextTable table = new TextTable("A", "B").row("long", 1);
+
+        assertThat(table.drain()).isEqualTo("A     B\nlong  1");
+        assertThat(table.row("x", 2).drain()).isEqualTo("x     2");
+    }
+
+    @Test
     void columns_standUnderEachOther() {
         assertThat(new TextTable("NODE", "TERM").row("a-long-name", 7).row("n2", "-"))
                 .hasToString("""

@@ -41,7 +41,11 @@ final class YamlFile {
 
     static Yaml.Mapping read(Path file) {
         SourceLocation whole = new SourceLocation(file, 0, "");
-        return parse(whole, text(whole));
+        try {
+            return parse(whole, file.toString().equals("-") ? PipedConfig.text(MAX_BYTES) : text(whole));
+        } catch (IOException e) {
+            throw new ConfigException(file + ": " + TextInput.problem(e), e);
+        }
     }
 
     static Yaml.Mapping parse(SourceLocation whole, String text) {
@@ -65,7 +69,7 @@ final class YamlFile {
                         Matcher.quoteReplacement(new String(HexFormat.of().parseHex(found.group(1)), UTF_8)));
     }
 
-    private static String text(SourceLocation whole) {
+    private static String text(SourceLocation whole) throws IOException {
         if (!Files.exists(whole.file())) {
             throw whole.error("there is no such file; use --config FILE to name the configuration");
         }
@@ -75,11 +79,7 @@ final class YamlFile {
         if (!Files.isReadable(whole.file())) {
             throw whole.error("may not be read by this user; check its permissions");
         }
-        try {
-            return TextInput.read(whole.file(), MAX_BYTES);
-        } catch (IOException e) {
-            throw new ConfigException(whole.file() + ": " + TextInput.problem(e), e);
-        }
+        return TextInput.read(whole.file(), MAX_BYTES);
     }
 
     private Yaml.Mapping document() throws IOException {
