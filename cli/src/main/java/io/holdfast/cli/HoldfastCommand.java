@@ -22,9 +22,11 @@ import io.holdfast.cli.node.RecoverCommand;
 import io.holdfast.cli.node.RestoreCommand;
 import io.holdfast.cli.node.UpCommand;
 import io.holdfast.cli.object.DeleteCommand;
+import io.holdfast.cli.object.DumpCommand;
 import io.holdfast.cli.object.ElectCommand;
 import io.holdfast.cli.object.GetCommand;
 import io.holdfast.cli.object.InspectCommand;
+import io.holdfast.cli.object.LoadCommand;
 import io.holdfast.cli.object.LockCommand;
 import io.holdfast.cli.object.ObjectsCommand;
 import io.holdfast.cli.object.QueueCommand;
@@ -107,6 +109,8 @@ import picocli.CommandLine.Model.CommandSpec;
             TxnCommand.class,
             RegisterCommand.class,
             TtlCommand.class,
+            DumpCommand.class,
+            LoadCommand.class,
             LockCommand.class,
             ElectCommand.class,
             ThrottleCommand.class,

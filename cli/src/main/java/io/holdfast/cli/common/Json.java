@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.common;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -23,7 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads arguments and writes results as JSON. */
 public final class Json {
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
+    /** Bound on the memory of a text that is read. The largest value in a dump has fewer tokens. */
+    private static final long MAX_TOKENS = 2_000_000;
+
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(MAX_TOKENS)
+                            .build())
+                    .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER) // JDK 17 prints 2e23 as 1.9999999999999998E23
@@ -52,8 +61,9 @@ public final class Json {
             }
             return MAPPER.readValue(text, Object.class);
         } catch (JsonProcessingException e) {
-            String line =
-                    e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
+            String line = e.getLocation() == null || text.indexOf('\n') < 0
+                    ? ""
+                    : " in line " + e.getLocation().getLineNr();
             throw new IllegalArgumentException(
                     excerpt(text) + " is not JSON" + line + ": " + e.getOriginalMessage(), e);
         } catch (IOException e) {

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Reads files and streams of a limited size. Text is UTF-8, or UTF-16 with a byte order mark, as Windows PowerShell
@@ -60,14 +61,19 @@ public final class TextInput {
 
     /** Returns the first line without its line break. Does not wait for the end of the stream. */
     public static String firstLine(InputStream in) throws IOException {
-        Reader reader = reader(in);
+        return line(reader(in), SECRET_BYTES, "\r\n").orElse("");
+    }
+
+    /** Returns the text before the next of the characters in {@code ends}; empty at the end of the input. */
+    public static Optional<String> line(Reader reader, int limit, String ends) throws IOException {
         StringBuilder line = new StringBuilder();
-        for (int next = reader.read(); next >= 0 && next != '\n' && next != '\r'; next = reader.read()) {
-            if (line.append((char) next).length() > SECRET_BYTES) {
-                throw new TooLargeException(SECRET_BYTES);
+        int next;
+        while ((next = reader.read()) >= 0 && ends.indexOf(next) < 0) {
+            if (line.append((char) next).length() > limit) {
+                throw new TooLargeException(limit);
             }
         }
-        return checked(line.toString());
+        return next < 0 && line.isEmpty() ? Optional.empty() : Optional.of(checked(line.toString()));
     }
 
     /** Removes the additions of an editor: a byte order mark, and one final line break. */
@@ -89,7 +95,8 @@ public final class TextInput {
         return (failure instanceof TooLargeException ? "" : "cannot be read: ") + failure.getMessage();
     }
 
-    private static Reader reader(InputStream source) throws IOException {
+    /** Returns a reader for {@link #line}. */
+    public static Reader reader(InputStream source) throws IOException {
         PushbackInputStream in = new PushbackInputStream(source, 2);
         byte[] first = in.readNBytes(2);
         in.unread(first);

@@ -151,6 +151,9 @@ final class Scenario {
         commands.run("throttle gateway --timeout 0s", 75);
         commands.run("ttl settings 1h");
         commands.run("ttl settings");
+        commands.run("dump settings");
+        Files.writeString(folder.resolve("dump"), "{\"object\":\"loaded\",\"parameters\":{\"list\":{}}}");
+        commands.run("load {folder}/dump");
         commands.run("ttl settings --remove");
         commands.run("txn if counter eq 1 then set settings size 2 then put jobs item then get counter");
         commands.run("txn if settings size absent then add counter 1 else get settings size", 4);

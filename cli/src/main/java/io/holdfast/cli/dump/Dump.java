@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.dump;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.InspectQuery;
+import io.holdfast.protocol.v1.Inspection;
+import io.holdfast.protocol.v1.Kind;
+import io.holdfast.protocol.v1.NamedObject;
+import io.holdfast.protocol.v1.NamesAnswer;
+import io.holdfast.protocol.v1.NamesQuery;
+import io.holdfast.protocol.v1.OpenCursor;
+import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.server.remote.CommandFailedException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the containers below a prefix as of one instant. It remembers only the objects that others refer to. */
+public final class Dump {
+    static final int FORMAT = 1;
+
+    /** Maximum number of objects that others refer to. A load needs a handle for each one without a name. */
+    static final int REFERRED = Limits.HANDLES_PER_SESSION;
+
+    /** Maximum length of a chain of objects whose parameters refer to each other. */
+    private static final int CHAIN = 100;
+
+    private static final Set<Kind> CONTAINERS = Set.of(
+            Kind.KIND_VALUE,
+            Kind.KIND_DICT,
+            Kind.KIND_SET,
+            Kind.KIND_LIST,
+            Kind.KIND_QUEUE,
+            Kind.KIND_NAMESPACE,
+            Kind.KIND_ARRAY);
+
+    private final RawSession requests;
+    private final long cursor;
+    private final String prefix;
+    private final Consumer<Object> out;
+    private final Consumer<String> warn;
+    private final ValueWriter values = new ValueWriter(this::declare);
+    private final Map<Long, String> declared = new HashMap<>();
+    private final Deque<Long> nested = new ArrayDeque<>();
+    private final Map<String, Long> others = new TreeMap<>();
+    private int chain;
+
+    /** Selects the instant. {@code out} receives the data of each line, and {@code warn} the omissions. */
+    public Dump(HoldfastClient client, String prefix, Consumer<Object> out, Consumer<String> warn) {
+        this.requests = new RawSession(client);
+        this.cursor = requests.ask(Query.newBuilder().setOpenCursor(OpenCursor.getDefaultInstance()))
+                .getCursor()
+                .getCursor();
+        this.prefix = prefix;
+        this.out = out;
+        this.warn = warn;
+    }
+
+    /** Writes all lines, and returns the number of containers. */
+    public long write() {
+        out.accept(Map.of("holdfast_dump", FORMAT));
+        long containers = 0;
+        NamesQuery.Builder page = NamesQuery.newBuilder().setPrefix(prefix).setLimit(ContentLines.PAGE);
+        do {
+            NamesAnswer names = ask(Query.newBuilder().setNames(page)).getNames();
+            for (NamedObject object : names.getObjectsList()) {
+                if (CONTAINERS.contains(object.getKind())) {
+                    nested.add(object.getObject());
+                } else {
+                    leaveOut(object.getKind());
+                }
+                for (; !nested.isEmpty(); containers++) {
+                    Inspection container = inspect(nested.remove());
+                    out.accept(heading("object", container));
+                    new ContentLines(container, this::ask, values, out, warn).write();
+                }
+            }
+            page.setAfter(names.getNext());
+        } while (!page.getAfter().isEmpty());
+        out.accept(Map.of("end", true));
+        if (!others.isEmpty()) {
+            warn.accept("left out the state of objects that are no containers: " + others);
+        }
+        return containers;
+    }
+
+    private void leaveOut(Kind kind) {
+        others.merge(kind.name().replace("KIND_", "").toLowerCase(Locale.ROOT), 1L, Long::sum);
+    }
+
+    /** Returns the label of an object. The first call writes its line, which so precedes each reference. */
+    private String declare(long id) {
+        String known = declared.get(id);
+        if (known != null) {
+            return known;
+        }
+        if (declared.size() + chain >= REFERRED || ++chain > CHAIN) {
+            throw new CommandFailedException(
+                    "the containers refer to more than " + REFERRED + " objects, or parameters to a chain of more than "
+                            + CHAIN + "; use a longer prefix, or 'backup'");
+        }
+        Inspection object = inspect(id);
+        out.accept(heading("declare", object));
+        chain--;
+        declared.put(id, label(object));
+        if (object.getName().isEmpty() && CONTAINERS.contains(object.getKind())) {
+            nested.add(id);
+        } else if (object.getName().isEmpty()) {
+            leaveOut(object.getKind());
+        } else if (!object.getName().startsWith(prefix)) {
+            warn.accept("left out the state of '" + object.getName()
+                    + "', which is referred to, but is not below the prefix");
+        }
+        return label(object);
+    }
+
+    static String label(Inspection object) {
+        return object.getName().isEmpty() ? "~" + object.getObject() : object.getName();
+    }
+
+    private Object heading(String sort, Inspection object) {
+        Map<String, @Nullable Object> line = Fields.of(sort, label(object));
+        Parameters.Builder parameters = object.getParameters().toBuilder();
+        if (parameters.hasCondition()) {
+            line.put("lock", declare(parameters.getCondition().getLock()));
+            parameters.getConditionBuilder().clearLock();
+        }
+        if (parameters.getQueue().getDeadLetter() != 0) {
+            line.put("dead_letter", declare(parameters.getQueue().getDeadLetter()));
+            parameters.getQueueBuilder().clearDeadLetter();
+        }
+        if (parameters.hasAttachment()) {
+            line.put("attachment", values.write(parameters.getAttachment()));
+        }
+        line.put("parameters", parameters.clearAttachment().build());
+        if (object.hasTtlNanos()) {
+            line.put("ttl", Duration.ofNanos(Math.max(1, object.getTtlNanos())));
+        }
+        return line;
+    }
+
+    private Inspection inspect(long id) {
+        return ask(Query.newBuilder().setInspect(InspectQuery.newBuilder().setObject(id)))
+                .getInspection();
+    }
+
+    private Answer ask(Query.Builder query) {
+        return requests.ask(query.setCursor(cursor));
+    }
+}

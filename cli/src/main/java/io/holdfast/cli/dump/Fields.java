@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.dump;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.cli.common.Json;
+import io.holdfast.server.config.UnitParser;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** JSON object whose fields are taken one by one. A wrong field causes an {@link IllegalArgumentException}. */
+final class Fields {
+    private final Map<?, ?> left;
+
+    Fields(@Nullable Object json) {
+        if (!(json instanceof Map<?, ?> map)) {
+            throw wrong(json, "a JSON object");
+        }
+        left = new LinkedHashMap<>(map);
+    }
+
+    /** Returns a JSON object to write, which keeps the order of its fields. */
+    static Map<String, @Nullable Object> of(String name, @Nullable Object value) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put(name, value);
+        return fields;
+    }
+
+    boolean has(String name) {
+        return left.containsKey(name);
+    }
+
+    @Nullable
+    Object take(String name) {
+        if (!has(name)) {
+            throw new IllegalArgumentException("the field '" + name + "' is missing");
+        }
+        return left.remove(name);
+    }
+
+    String text(String name) {
+        return asText(take(name));
+    }
+
+    List<?> list(String name) {
+        Object json = take(name);
+        if (json instanceof List<?> list) {
+            return list;
+        }
+        throw wrong(json, "a list");
+    }
+
+    int number(String name) {
+        Object json = take(name);
+        if (json instanceof Integer number && number >= 0) {
+            return number;
+        }
+        throw wrong(json, "a whole number from 0 to 2^31-1");
+    }
+
+    boolean flag(String name) {
+        Object json = take(name);
+        if (json instanceof Boolean flag) {
+            return flag;
+        }
+        throw wrong(json, "true or false");
+    }
+
+    /** Returns the bytes of a field in Base64; none if it is absent. */
+    ByteString bytes(String name) {
+        return has(name) ? ByteString.copyFrom(Base64.getDecoder().decode(text(name))) : ByteString.EMPTY;
+    }
+
+    /** Returns a positive duration in nanoseconds; 0 if the field is absent. */
+    long nanos(String name) {
+        if (!has(name)) {
+            return 0;
+        }
+        Object json = take(name);
+        return UnitParser.duration(String.valueOf(json))
+                .map(TimeUnit.NANOSECONDS::convert)
+                .filter(nanos -> nanos > 0)
+                .orElseThrow(() -> wrong(json, "a positive duration such as \"90s\""));
+    }
+
+    /** Refuses a field that was not taken. Otherwise, a misspelt one would be ignored. */
+    void requireAllTaken() {
+        if (!left.isEmpty()) {
+            throw wrong(left.keySet().iterator().next(), "a field that is allowed here");
+        }
+    }
+
+    static String asText(@Nullable Object json) {
+        if (json instanceof String text && UTF_8.newEncoder().canEncode(text)) {
+            return text;
+        }
+        throw wrong(json, "a text of whole characters");
+    }
+
+    static IllegalArgumentException wrong(@Nullable Object json, String expected) {
+        return new IllegalArgumentException(
+                Json.excerpt(json instanceof String text ? text : Json.write(json)) + " is not " + expected);
+    }
+}

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.dump;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.cli.HoldfastCommand;
+import io.holdfast.cli.common.Json;
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.list.SharedList;
+import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.value.Typecode;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.QueuePage;
+import io.holdfast.protocol.v1.Result;
+import io.holdfast.protocol.v1.Value;
+import io.holdfast.testing.HoldfastExtension;
+import io.holdfast.testing.HoldfastTestCluster;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(180)
+class DumpAndLoadTest {
+    @RegisterExtension
+    static final HoldfastExtension holdfast = HoldfastExtension.of(
+            HoldfastTestCluster.builder().nodes(1).ttl(Duration.ofMinutes(1)).grace(Duration.ofSeconds(20)));
+
+    private final HoldfastClient client = holdfast.connect();
+
+    @TempDir
+    Path folder;
+
+    private record Result(int code, String out, String errors) {}
+
+    private static Result run(String line) {
+        StringWriter out = new StringWriter();
+        StringWriter errors = new StringWriter();
+        int code = HoldfastCommand.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(errors))
+                .execute((line + " -e " + holdfast.cluster().connectString()).split(" "));
+        return new Result(code, out.toString(), errors.toString());
+    }
+
+    private Result load(String text, String options) throws IOException {
+        return run("load " + Files.writeString(folder.resolve("dump"), text) + options);
+    }
+
+    /** Copies a prefix to the same one below "copy/", and returns the warnings. */
+    private String copy(String prefix) throws IOException {
+        Result dump = run("dump " + prefix);
+        assertThat(dump.code()).as(dump.errors()).isZero();
+        assertThat(load(dump.out().replace(prefix, "copy/" + prefix), "").errors())
+                .isEmpty();
+        return dump.errors();
+    }
+
+    @Test
+    void eachKindAndType_returnsExactly_alsoFromPowerShell() throws IOException {
+        InputStream before = System.in;
+        try (InputStream sample = Objects.requireNonNull(getClass().getResourceAsStream("all.jsonl"))) {
+            String text = new String(sample.readAllBytes(), UTF_8);
+            System.setIn(new ByteArrayInputStream(("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_16LE)));
+
+            assertThat(run("load -")).isEqualTo(new Result(0, "containers loaded: 13\n", ""));
+            assertThat(run("dump all/").out().replaceAll("~\\d+", "~")).isEqualTo(text);
+        } finally {
+            System.setIn(before);
+        }
+    }
+
+    @Test
+    void times_andWithheldItems_areKept() throws Exception {
+        Duration time = Duration.ofMinutes(119);
+        client.withTtl(time).dict("timed/d").put("a", 1, time);
+        client.dict("timed/d").put("b", 2);
+        client.dict("timed/d").register("bound", 3);
+        client.queue("timed/q").putAll(List.of("delivered", "ready"));
+        client.queue("timed/q").putDelayed("delayed", time);
+        client.queue("timed/q").receive();
+        client.lock("timed/lock");
+
+        assertThat(copy("timed/")).contains("'timed/d' that end with a session: 1", "{lock=1}");
+
+        assertThat(client.queue("copy/timed/q").toArray()).containsExactly("delivered", "ready");
+        assertThat(run("dump copy/timed/").out().replace("\"", ""))
+                .contains(
+                        "{dict:{}},ttl:PT1H5",
+                        "{key:a,value:1,ttl:PT1H5",
+                        "{key:b,value:2}",
+                        "{value:delayed,delay:PT1H5")
+                .doesNotContain("bound");
+    }
+
+    @Test
+    void positionInAnotherQueue_revealsNoItem() throws InterruptedException {
+        RawSession requests = new RawSession(client);
+        client.queue("own").putDelayed("own", Duration.ofHours(1));
+        client.queue("other").putAll(List.of("first", "second"));
+        client.queue("other").receive(2, Duration.ZERO);
+        Query.Builder query = Query.newBuilder();
+        QueuePage.Builder page = query.getQueueBuilder()
+                .setObject(client.queue("other").id())
+                .getPageBuilder()
+                .setLimit(1)
+                .setWithheld(ByteString.EMPTY);
+        page.setWithheld(requests.ask(query).getQueue().getWithheld().getNext());
+
+        assertThat(requests.ask(query).getQueue().getWithheld().getValuesList())
+                .extracting(Value::getText)
+                .containsExactly("second");
+        query.getQueueBuilder().setObject(client.queue("own").id());
+        assertThat(requests.ask(query).getQueue().getWithheld().getValuesList())
+                .extracting(Value::getText)
+                .containsExactly("own");
+    }
+
+    @Test
+    void references_keepTheirStructure() throws IOException {
+        SharedList<Object> inner = client.newList();
+        inner.addAll(List.of(inner, client.dict("nest/d"), client.list("outside")));
+        client.dict("nest/d").putAll(Map.of("a", inner, "b", inner, "c", client.newCondition(client.newLock())));
+
+        assertThat(copy("nest/")).contains("'outside'", "condition=1");
+
+        SharedList<?> copied = (SharedList<?>)
+                Objects.requireNonNull(client.dict("copy/nest/d").get("a"));
+        assertThat(copied.id()).isNotEqualTo(inner.id());
+        assertThat(Stream.of(client.dict("copy/nest/d").get("b"), copied.get(0), copied.get(1), copied.get(2))
+                        .map(object -> ((SharedObject) Objects.requireNonNull(object)).id()))
+                .containsExactly(
+                        copied.id(),
+                        copied.id(),
+                        client.dict("copy/nest/d").id(),
+                        client.list("outside").id());
+    }
+
+    @Test
+    void severalPages_showOneInstant() throws Exception {
+        List<String> keys = IntStream.rangeClosed(0, ContentLines.PAGE)
+                .mapToObj(number -> "k" + number)
+                .toList();
+        client.dict("many/d").putAll(keys.stream().collect(Collectors.toMap(key -> key, key -> key)));
+        client.list("many/l").addAll(keys);
+        client.set("many/s").addAll(keys);
+        client.queue("many/q").putAll(keys);
+        client.array("many/a", Typecode.INT64, Limits.PAGE_CELLS + 1).set(Limits.PAGE_CELLS, 7L);
+        StringBuilder text = new StringBuilder();
+        Dump dump =
+                new Dump(client, "many/", line -> text.append(Json.write(line)).append('\n'), warning -> {});
+        client.objects("many/").forEach(object -> client.delete(object.name()));
+        dump.write();
+
+        assertThat(load(text.toString(), "").errors()).isEmpty();
+        assertThat(client.dict("many/d").size()).isEqualTo(keys.size());
+        assertThat(List.of(
+                        client.list("many/l").toArray(),
+                        client.set("many/s").toArray(),
+                        client.queue("many/q").toArray()))
+                .allSatisfy(all -> assertThat(all).isEqualTo(keys.toArray()));
+        assertThat(run("get many/a " + Limits.PAGE_CELLS).out()).isEqualTo("7\n");
+    }
+
+    @Test
+    void existingContainer_needsMerge_andAFullQueueNamesItsLine() throws IOException {
+        String text = """
+                {"object":"twice","parameters":{"queue":{"maxsize":3}}}
+                {"value":"a"}
+                {"value":"b"}
+                """;
+        load(text, "");
+
+        assertThat(load(text, "").errors()).contains("line 1: 'twice' exists", "Nothing was loaded");
+        assertThat(load(text, " --merge").errors()).contains("line 3: the queue is full", "A part was loaded");
+        assertThat(run("queue size twice").out()).isEqualTo("3\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"key":1,"value":1}                | line 4: the dump is incomplete
+            {"holdfast_dump":1}                | line 3: the dump is incomplete
+            {"key":1,"val                      | is not JSON
+            {"key":1}                          | the field 'value' is missing
+            {"key":1,"value":1,"tll":"1s"}     | 3: 'tll' is not a field
+            {"key":1,"value":1,"ttl":5}        | is not a positive duration
+            {"key":1,"value":1e400}            | would become Infinity
+            {"key":1,"value":"\\ud800"}        | whole characters
+            {"key":1,"value":{"$object":"~1"}} | is not declared
+            {"key":1,"value":{"$date":1}}      | is not a type
+            """)
+    void damagedFile_changesNothing(String line, String cause) throws IOException {
+        Result result = load("{\"holdfast_dump\":1}\n{\"object\":\"bad\",\"parameters\":{\"dict\":{}}}\n" + line, "");
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.errors()).hasLineCount(1).contains(cause, "Nothing was loaded");
+        assertThat(client.objects("bad")).isEmpty();
+    }
+}
