@@ -76,6 +76,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <preact.version>10.26.4</preact.version>
+    <uplot.version>1.6.30</uplot.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <gson.version>2.14.0</gson.version>
     <h2.version>2.3.232</h2.version>
@@ -334,6 +336,16 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>preact</artifactId>
+        <version>${preact.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Builds elements and texts. All data becomes text nodes or attributes, never markup.
+import {h} from './preact.js';
 
-function fill(element, attributes, children) {
-  for (const [name, value] of Object.entries(attributes)) {
-    element.setAttribute(name, value);
-  }
-  element.append(...children.flat(2));
-  return element;
-}
+/** Cells with more characters may wrap. */
+const SHORT_CELL = 24;
 
-export const html = (tag, attributes, ...children) => fill(document.createElement(tag), attributes, children);
+/** Shows the characters that would be invisible, or would reverse the text around them. */
+const printable = text => text.replace(/[\p{Cc}\u2028-\u202E\u2066-\u2069]/gu,
+  found => `\\u${found.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`);
 
-export const svg = (tag, attributes, ...children) =>
-  fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+export const html = (tag, attributes, ...children) =>
+  h(tag, attributes, children.flat(Infinity).map(child => typeof child === 'string' ? printable(child) : child));
+
+export const svg = html;
+
+const textIn = view => Array.isArray(view) ? view.map(textIn).join('') : view?.props ? textIn(view.props.children) : `${view ?? ''}`;
+
+export const shortened = (text, length) => [...text].length > length ? `${[...text].slice(0, length - 1).join('')}…` : text;
 
 export const hashOf = (page, parameters) => `#${page}?${new URLSearchParams(parameters)}`;
 
@@ -20,17 +24,19 @@ export const link = (text, page, parameters) => html('a', {href: hashOf(page, pa
 
 export const note = text => html('p', {class: 'faint'}, text);
 
-/** Returns a button that asks the question, and then posts the action. */
-export const action = (label, path, parameters, question) =>
-  html('button', {'data-action': `${path}?${new URLSearchParams(parameters)}`, 'data-question': question}, label);
+function cellOf(content, label) {
+  const text = textIn(content);
+  const style = text.length > SHORT_CELL ? 'long' : text === '' || text === '–' ? 'blank' : null;
+  return html('td', {class: style, 'data-label': label}, html('div', {}, content));
+}
 
 export function table(headings, rows, ifEmpty) {
   if (rows.length === 0) {
-    return note(ifEmpty);
+    return html('p', {class: 'card empty faint'}, ifEmpty);
   }
   return html('div', {class: 'card'}, html('table', {},
     html('thead', {}, html('tr', {}, headings.map(heading => html('th', {scope: 'col'}, heading)))),
-    html('tbody', {}, rows.map(row => html('tr', {}, row.map(cell => html('td', {}, cell)))))));
+    html('tbody', {}, rows.map(row => html('tr', {}, row.map((cell, i) => cellOf(cell, headings[i])))))));
 }
 
 export const facts = pairs =>
@@ -44,18 +50,9 @@ export function duration(nanos) {
   return `${(seconds / size).toFixed(seconds < 10 ? 1 : 0)} ${unit}`;
 }
 
-export const bytes = number =>
-  number >= 2 ** 30 ? `${(number / 2 ** 30).toFixed(1)} GiB` : `${(number / 2 ** 20).toFixed(1)} MiB`;
-
-/** Returns a figure with the latest of up to 60 values, and a line of all. */
-export function chart(caption, values) {
-  const top = Math.max(1, ...values);
-  const points = values.map((value, i) => `${59 * i / Math.max(1, values.length - 1)},${(20 - 20 * value / top).toFixed(2)}`);
-  return html('figure', {class: 'card'},
-    html('figcaption', {class: 'faint'}, caption),
-    html('b', {}, values.length === 0 ? '…' : count(Math.round(values.at(-1)))),
-    svg('svg', {viewBox: '0 0 59 20', preserveAspectRatio: 'none', 'aria-hidden': true},
-      svg('polyline', {points: points.join(' ')})));
+export function bytes(number) {
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, number)) / 10));
+  return `${Number((number / 1024 ** power).toFixed(1))} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
 }
 
 /** Draws edges {from, to, label} between vertices on an ellipse. */
@@ -72,7 +69,7 @@ export function graph(edges) {
     const isLoop = edge.from === edge.to;
     const [tx, ty] = isLoop ? [x1, y1 - 60] : [(x1 + 2 * cx + x2) / 4, (y1 + 2 * cy + y2) / 4 - 6];
     const curve = isLoop ? `c-60,-70 60,-70 0,0` : `Q${cx},${cy} ${x2},${y2}`;
-    return [svg('path', {d: `M${x1},${y1} ${curve}`, 'marker-end': 'url(#head)'}), svg('text', {x: tx, y: ty}, edge.label)];
+    return [svg('path', {d: `M${x1},${y1} ${curve}`, 'marker-end': 'url(#head)'}), svg('text', {x: tx, y: ty}, shortened(edge.label, 32))];
   };
   const vertex = name => {
     const [x, y] = place(name);

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -33,12 +34,17 @@ final class Browser implements AutoCloseable {
         ChromeOptions options = new ChromeOptions()
                 .setBinary(CHROMIUM)
                 .addArguments(
-                        "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-background-networking");
+                        "--headless=new",
+                        "--no-sandbox",
+                        "--disable-dev-shm-usage",
+                        "--disable-background-networking",
+                        "--disable-gpu",
+                        "--disable-component-update");
         options.setAcceptInsecureCerts(true);
         options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
         driver = new ChromeDriver(
                 new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
-        show(1_200, 620, "light");
+        show(1_280, 720, "light");
     }
 
     static boolean isInstalled() {
@@ -65,22 +71,35 @@ final class Browser implements AutoCloseable {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** Moves to the visible link or button with that text by the Tab key, and presses Enter. */
+    /** Focuses the first link or button with that text that the keyboard can reach, and presses Enter. */
     void choose(String text) throws InterruptedException {
-        await("a link or button '" + text + "'", () -> {
-            type(Keys.TAB);
-            return text.equals(driver.executeScript(
-                    "return document.activeElement.matches('a, button') && document.activeElement.textContent"));
-        });
+        String script = """
+                return [...document.querySelectorAll('a, button')]
+                  .filter(each => each.textContent === arguments[0] && each.tabIndex >= 0)
+                  .some(each => (each.focus(), document.activeElement === each))""";
+        await("a link or button '" + text + "'", () -> Boolean.TRUE.equals(driver.executeScript(script, text)));
         type(Keys.ENTER);
     }
 
-    void fill(String id, String text) {
-        driver.findElement(By.id(id)).sendKeys(text, Keys.ENTER);
+    /** Replaces the text of the field with that name, or selects an option. */
+    void fill(String name, String text) throws InterruptedException {
+        await("the field " + name, () -> !driver.findElements(By.name(name)).isEmpty());
+        WebElement field = driver.findElement(By.name(name));
+        if (!field.getTagName().equals("select")) {
+            field.clear();
+        }
+        field.sendKeys(text);
+    }
+
+    /** Returns whether all columns are visible without scrolling sideways. */
+    boolean fitsWindow() {
+        return Boolean.TRUE.equals(
+                evaluate(
+                        "[...document.querySelectorAll('html, div.card')].every(each => each.scrollWidth <= each.clientWidth)"));
     }
 
     String text() {
-        return driver.findElement(By.tagName("body")).getText().replaceAll("\\s+", " ");
+        return evaluate("document.body.innerText").toString().replaceAll("\\s+", " ");
     }
 
     /** Waits until the visible text contains a match of the pattern. */
