@@ -63,13 +63,18 @@ export function graph(edges) {
     return [350 + 200 * Math.cos(angle), 150 + 105 * Math.sin(angle)];
   };
   const arrow = edge => {
+    const parallel = edges.filter(each => each.from === edge.from && each.to === edge.to);
+    if (edge !== parallel[0]) {
+      return [];
+    }
+    const label = shortened(edge.label, 32) + (parallel.length > 1 ? ` and ${parallel.length - 1} more` : '');
     const [[x1, y1], [x2, y2]] = [place(edge.from), place(edge.to)];
     // Each arrow bends to its left, so that two opposite ones do not overlap.
     const [cx, cy] = [(x1 + x2) / 2 + (y2 - y1) / 3, (y1 + y2) / 2 - (x2 - x1) / 3];
     const isLoop = edge.from === edge.to;
     const [tx, ty] = isLoop ? [x1, y1 - 60] : [(x1 + 2 * cx + x2) / 4, (y1 + 2 * cy + y2) / 4 - 6];
     const curve = isLoop ? `c-60,-70 60,-70 0,0` : `Q${cx},${cy} ${x2},${y2}`;
-    return [svg('path', {d: `M${x1},${y1} ${curve}`, 'marker-end': 'url(#head)'}), svg('text', {x: tx, y: ty}, shortened(edge.label, 32))];
+    return [svg('path', {d: `M${x1},${y1} ${curve}`, 'marker-end': 'url(#head)'}), svg('text', {x: tx, y: ty}, label)];
   };
   const vertex = name => {
     const [x, y] = place(name);

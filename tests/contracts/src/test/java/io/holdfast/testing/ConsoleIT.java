@@ -276,7 +276,7 @@ class ConsoleIT {
         browser.awaitText("mail 21 of 900 1 1 1 1 0");
         browser.choose("mail");
         browser.awaitText(
-                "Ready 21 Bound 900 Delivered 1 Delayed 1 Dead letters 1 Consumers 1 .* in [\\d.]+/s"
+                "Ready 21 Bound 900 Delivered 1 Delayed 1 Dead letters 1 Consumers 1 .*in ?[\\d.]+/s"
                         + ".*Oldest item \"oldest\".*moves to failed \\(1 ready.*Consumers.*billing.*Peek.*\"oldest\".*\"more\"");
         submit("delayed", "delayed", "Show");
         browser.awaitText("\"later\" due in 5 h");
@@ -364,9 +364,9 @@ class ConsoleIT {
         browser.choose("Charts");
         Await.until(
                 () -> counter.addAndGet(1L) > 0
-                        && browser.text().matches(".*commands [1-9][\\d.,]*/s.*median [\\d.]+ m?s.*"),
+                        && browser.text().matches(".*commands ?[1-9][\\d.,]*/s.*median ?[\\d.]+ m?s.*"),
                 Duration.ofMinutes(5));
-        browser.awaitText("used [\\d.]+ .iB.*free [\\d.]+ .iB");
+        browser.awaitText("used ?[\\d.]+ .iB.*free ?[\\d.]+ .iB");
         browser.screenshot("rates");
     }
 
