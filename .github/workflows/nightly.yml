@@ -24,6 +24,8 @@ jobs:
       - run: .ci/install cc=gcc ip=iproute2
       # Without root, the tests with network namespaces are skipped.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" mvn -B -Pnightly verify
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/chart -m nightly
       - name: Keep the reports of failed tests
         if: failure()
         uses: actions/upload-artifact@v4

@@ -1,5 +1,7 @@
 # Three nodes on one Docker host. Programs on the host connect to 127.0.0.1:4501,127.0.0.1:4502,127.0.0.1:4503, and
 # other containers of this network to n1:4501,n2:4501,n3:4501.
+# The consoles at 127.0.0.1:4701 to 4703 serve after `user add root --password` and `auth enable`; see
+# docs/operations/install.md.
 x-node: &node
   image: holdfast:latest
   pull_policy: never

@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Lints and renders the chart."""
+
+import pytest
+import yaml
+
+from control_plane import CHART, ROOT, run
+from sandbox import POM
+
+
+def render(values, release="holdfast"):
+    text = run(["helm", "template", release, CHART, "--set", "image.repository=holdfast", "--set", values])
+    return {(each["kind"], each["metadata"]["name"]): each for each in yaml.safe_load_all(text) if each}
+
+
+@pytest.mark.parametrize("values", ["--set=insecure=true,image.repository=holdfast", "--values=values.yaml"])
+def test_lint_finds_nothing(values):
+    run(["helm", "lint", "--strict", CHART, values])
+
+
+def test_alerts_and_versions_are_those_of_the_project():
+    rules = render("insecure=true,monitoring.alerts=true")["PrometheusRule", "holdfast"]["spec"]
+    alerts = ROOT / "docs/operations/alerts.yaml"
+    assert rules == yaml.safe_load(alerts.read_text()), f"copy {alerts} to {CHART}/files"
+    chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
+    assert chart["version"] == chart["appVersion"] == POM.findtext("{*}parent/{*}version")
+
+
+@pytest.mark.parametrize(
+    "values, secrets, scheme",
+    [
+        ("insecure=true", [], "HTTP"),
+        ("tls.secret=a", ["a", "a"], "HTTPS"),
+        ("tls.secret=a,tls.raft.secret=b", ["a", "b"], "HTTPS"),
+    ],
+)
+def test_pods_use_the_given_secrets(values, secrets, scheme):
+    objects = render(values, "shop")
+    pod = objects["StatefulSet", "shop-holdfast"]["spec"]["template"]["spec"]
+    config = yaml.safe_load(objects["ConfigMap", "shop-holdfast"]["data"]["holdfast.yaml"])
+    assert [volume["secret"]["secretName"] for volume in pod["volumes"] if "secret" in volume] == secrets
+    assert pod["containers"][0]["readinessProbe"]["httpGet"]["scheme"] == scheme
+    assert config["insecure"] == ("tls" not in config) == (not secrets)
+    assert {kind for kind, _ in objects} == {"StatefulSet", "Service", "ConfigMap", "PodDisruptionBudget"}
+
+
+def test_growth_changes_neither_pods_nor_certificates():
+    three, five = (render(f"tls.issuerRef.name=ca,replicas={count}") for count in (3, 5))
+    five["StatefulSet", "holdfast"]["spec"]["replicas"] = 3
+    assert [key for key in three if three[key] != five[key]] == [("ConfigMap", "holdfast")]
+
+
+@pytest.mark.parametrize(
+    "values, cause",
+    [
+        ("insecure=false", "exactly one of"),
+        ("tls.secret=a", "exactly one of"),
+        ("tls.raft.secret=a", "at most one of"),
+        ("image.repository=", "set image.repository"),
+        ("replicas=10", "replicas"),
+        ("replicaCount=5", "replicaCount"),
+        ("resources.limits.memory=2048m", "memory"),
+        ("config.nodes.n1.data=x", "nodes"),
+        ("backup.keep=0", "keep"),
+    ],
+)
+def test_wrong_values_are_refused(values, cause):
+    with pytest.raises(AssertionError, match=f"(?s){cause}.*\nfrom "):
+        render("insecure=true," + values)
+
+
+def test_long_release_name_is_refused():
+    with pytest.raises(AssertionError, match="at most 45"):
+        render("insecure=true", "x" * 37)

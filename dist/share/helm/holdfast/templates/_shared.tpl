@@ -1,0 +1,99 @@
+{{/* Name of the StatefulSet. That of the CronJob has 7 more characters, and may have 52. */}}
+{{- define "holdfast.name" -}}
+{{- $name := contains "holdfast" .Release.Name | ternary .Release.Name (print .Release.Name "-holdfast") -}}
+{{- if not (regexMatch "^[a-z][-a-z0-9]{0,44}$" $name) -}}
+{{- fail (printf "the name '%s' must begin with a letter, and have at most 45 letters, digits and '-'; choose another release name" $name) -}}
+{{- end -}}
+{{- $name -}}
+{{- end }}
+
+{{- define "holdfast.clientHost" -}}
+{{ include "holdfast.name" . }}.{{ .Release.Namespace }}.svc
+{{- end }}
+
+{{- define "holdfast.nodeDomain" -}}
+{{ include "holdfast.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "holdfast.release" -}}
+app.kubernetes.io/name: holdfast
+app.kubernetes.io/instance: {{ quote .Release.Name }}
+{{- end }}
+
+{{- define "holdfast.nodeLabels" -}}
+{{ include "holdfast.release" . }}
+app.kubernetes.io/component: node
+{{- end }}
+
+{{/* Takes the root and the suffix of the name. Ends with the labels, so that a caller can add some. */}}
+{{- define "holdfast.metadata" -}}
+{{- $root := first . -}}
+metadata:
+  name: {{ include "holdfast.name" $root }}{{ last . }}
+  namespace: {{ quote $root.Release.Namespace }}
+  labels:
+    {{- include "holdfast.release" $root | nindent 4 }}
+    app.kubernetes.io/managed-by: {{ $root.Release.Service }}
+{{- end }}
+
+{{- define "holdfast.tlsSecret" -}}
+{{ .Values.tls.secret | default (print (include "holdfast.name" .) "-tls") | quote }}
+{{- end }}
+
+{{- define "holdfast.raftSecret" -}}
+{{- if .Values.tls.raft.issuerRef }}{{ include "holdfast.name" . }}-raft-tls
+{{- else if .Values.tls.raft.secret }}{{ quote .Values.tls.raft.secret }}
+{{- else }}{{ include "holdfast.tlsSecret" . }}
+{{- end }}
+{{- end }}
+
+{{/* The configuration without its nodes. */}}
+{{- define "holdfast.settings" -}}
+{{- $tls := .Values.tls -}}
+{{- if ne 1 (list $tls.secret $tls.issuerRef .Values.insecure | compact | len) -}}
+{{- fail "set exactly one of tls.secret, tls.issuerRef and insecure" -}}
+{{- end -}}
+{{- if lt 1 (list $tls.raft.secret $tls.raft.issuerRef .Values.insecure | compact | len) -}}
+{{- fail "set at most one of tls.raft.secret, tls.raft.issuerRef and insecure" -}}
+{{- end -}}
+{{- $settings := dict "cluster" (include "holdfast.name" .) "insecure" (not (empty .Values.insecure)) -}}
+{{- if not .Values.insecure -}}
+{{- $ports := dict -}}
+{{- range $port, $folder := dict "client" "/tls/client/" "http" "/tls/client/" "raft" "/tls/raft/" -}}
+{{- $_ := set $ports $port (dict "certificate" (print $folder "tls.crt") "key" (print $folder "tls.key") "ca" (print $folder "ca.crt")) -}}
+{{- end -}}
+{{- $_ := set $settings "tls" $ports -}}
+{{- end -}}
+{{- mergeOverwrite $settings (.Values.config | default dict) | toYaml -}}
+{{- end }}
+
+{{/* Fields of each pod. */}}
+{{- define "holdfast.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext: {{ toJson .Values.podSecurityContext }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets: {{ toJson . }}
+{{- end }}
+{{- range $key, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if $value }}
+{{ $key }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Fields of each container. */}}
+{{- define "holdfast.container" -}}
+image: "{{ required "set image.repository to the repository to which you have pushed the image" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* Command that only waits. The first process of a container ignores SIGTERM unless it has a handler. */}}
+{{- define "holdfast.idle" -}}
+[sh, -c, 'trap "exit 0" TERM; sleep infinity & wait']
+{{- end }}
