@@ -22,13 +22,6 @@ class RecordedSchemaTest {
     /** Last version that has added something without a {@code since}. */
     private static final int UNMARKED = ClusterVersions.ACCESS_CONTROL;
 
-    /**
-     * Pattern of fields that version 8 got after its recording. A transaction refuses pages, so no row has their
-     * answers. The fields of the queries have a {@code since}, because the log also has refused transactions.
-     */
-    private static final String ONLY_IN_PAGES = "field holdfast.v1.(Dict(Page|Entries).lifetimes|DictLifetime.\\w+"
-            + "|Queue(Page|Answer).withheld|QueueWithheld.\\w+) = \\d+";
-
     /** Names that the recording of each version knows. */
     private static final Map<Integer, Set<String>> RECORDED = new HashMap<>();
 
@@ -46,7 +39,6 @@ class RecordedSchemaTest {
     @Test
     void storedElements_nameTheVersionThatAddedThem() {
         List<String> problems = StoredSchema.elements().stream()
-                .filter(element -> !element.name().matches(ONLY_IN_PAGES))
                 .map(RecordedSchemaTest::problem)
                 .filter(problem -> !problem.isEmpty())
                 .toList();
