@@ -40,24 +40,31 @@ public final class TrialAccess {
         Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE, Right.RIGHT_MANAGE)
                 .forEach(right ->
                         role.addGrants(Grant.newBuilder().setRight(right).setPrefix(true)));
-        addRole(cluster);
         Stream.of(
+                        AccessChange.newBuilder().setAddRole(USER),
                         AccessChange.newBuilder().setGrant(role),
                         AccessChange.newBuilder().setAddUser(user(USER).addAddRoles(USER)),
                         AccessChange.newBuilder().setAddUser(user(Policy.ROOT)),
                         AccessChange.newBuilder().setEnable(true))
-                .forEach(change -> cluster.changeAccess(change, PATIENCE));
+                .forEach(change -> apply(cluster, change));
     }
 
-    /** Repeats the first change while a new cluster refuses it, because its version may not have risen yet. */
-    private static void addRole(ClusterConnection cluster) {
+    /**
+     * Repeats a change while it fails, because the version of a new cluster may not have risen yet, or its leader may
+     * change. An attempt that has failed with its leader can still take effect.
+     */
+    private static void apply(ClusterConnection cluster, AccessChange.Builder change) {
         long began = System.nanoTime();
         while (true) {
             try {
-                cluster.changeAccess(AccessChange.newBuilder().setAddRole(USER), PATIENCE);
+                cluster.changeAccess(change, PATIENCE);
                 return;
             } catch (CommandFailedException e) {
-                if (Status.fromThrowable(e).getCode() != Status.Code.FAILED_PRECONDITION
+                Status status = Status.fromThrowable(e);
+                if (String.valueOf(status.getDescription()).endsWith("exists already.")) {
+                    return;
+                }
+                if (status.getCode() != Status.Code.FAILED_PRECONDITION
                         || System.nanoTime() - began > PATIENCE.toNanos()) {
                     throw e;
                 }
