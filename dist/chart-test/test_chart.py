@@ -44,6 +44,11 @@ def test_pods_use_the_given_secrets(values, secrets, scheme):
     assert {kind for kind, _ in objects} == {"StatefulSet", "Service", "ConfigMap", "PodDisruptionBudget"}
 
 
+def test_empty_maps_and_a_registry_with_a_port_are_accepted():
+    objects = render("insecure=true,podLabels=null,podAnnotations=null,image.repository=r:5000/h,image.tag=v1")
+    assert objects["StatefulSet", "holdfast"]["spec"]["template"]["spec"]["containers"][0]["image"] == "r:5000/h:v1"
+
+
 def test_growth_changes_neither_pods_nor_certificates():
     three, five = (render(f"tls.issuerRef.name=ca,replicas={count}") for count in (3, 5))
     five["StatefulSet", "holdfast"]["spec"]["replicas"] = 3
@@ -57,6 +62,7 @@ def test_growth_changes_neither_pods_nor_certificates():
         ("tls.secret=a", "exactly one of"),
         ("tls.raft.secret=a", "at most one of"),
         ("image.repository=", "set image.repository"),
+        ("image.repository=registry:5000/holdfast:1.0", "move the tag"),
         ("replicas=10", "replicas"),
         ("replicaCount=5", "replicaCount"),
         ("resources.limits.memory=2048m", "memory"),

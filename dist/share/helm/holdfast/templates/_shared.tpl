@@ -84,6 +84,9 @@ imagePullSecrets: {{ toJson . }}
 
 {{/* Fields of each container. */}}
 {{- define "holdfast.container" -}}
+{{- if regexMatch "^[^@]*:[^/@]*$" (.Values.image.repository | default "") -}}
+{{- fail "image.repository ends with a tag; move the tag to image.tag" -}}
+{{- end -}}
 image: "{{ required "set image.repository to the repository to which you have pushed the image" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError

@@ -16,8 +16,8 @@ spec:
   selector: {{ $selector }}
   template:
     metadata:
-      labels: {{ merge dict $labels .Values.podLabels | toJson }}
-      annotations: {{ merge (dict "checksum/config" $checksum) .Values.podAnnotations | toJson }}
+      labels: {{ merge dict $labels (.Values.podLabels | default dict) | toJson }}
+      annotations: {{ merge (dict "checksum/config" $checksum) (.Values.podAnnotations | default dict) | toJson }}
     spec:
       {{- include "holdfast.pod" . | nindent 6 }}
       affinity:
