@@ -286,9 +286,12 @@ public final class World {
     /** Returns the rows that a command may change beyond one step: a transaction is not cut between its steps. */
     private static int furtherRows(Command command) {
         Transaction transaction = command.getTransaction();
+        var nack = command.getQueue().getNack();
+        var put = command.getQueue().getPut();
+        // A delayed item has a further row for its ticket.
         return command.getQueue().getAck().getIdsCount()
-                + 2 * command.getQueue().getNack().getIdsCount()
-                + command.getQueue().getPut().getValuesCount()
+                + (nack.getDelayNanos() == 0 ? 2 : 3) * nack.getIdsCount()
+                + (put.getDelayNanos() == 0 ? 1 : 2) * put.getValuesCount()
                 + Stream.concat(transaction.getThenList().stream(), transaction.getOtherwiseList().stream())
                         .mapToInt(step -> STEP_ROWS + furtherRows(step.getCommand()))
                         .sum();
