@@ -109,6 +109,21 @@ final class PageScript implements Script {
                 () -> wire.command(to("queue", queue, "remove { value { integer: 5 }" + after)),
                 List.of(5, 6),
                 () -> new ArrayList<>(queue));
+        trial.expect(
+                "read the withheld items",
+                () -> {
+                    queue.putDelayed(7L, Trial.LONG);
+                    queue.receive();
+                },
+                List.of(5, 7),
+                () -> wire
+                        .query(to("queue", queue, "page { limit: 9 withheld: '' }"))
+                        .getQueue()
+                        .getWithheld()
+                        .getValuesList()
+                        .stream()
+                        .map(value -> value.getInteger())
+                        .toList());
     }
 
     private static void maps(Trial trial, Wire wire) {
@@ -125,6 +140,18 @@ final class PageScript implements Script {
                     .getKey()
                     .getInteger();
         });
+        trial.expect(
+                "read the lifetimes",
+                () -> dict.put(3L, 0L, Trial.LONG),
+                List.of(false, false, true),
+                () -> wire
+                        .query(to("dict", dict, "page { limit: 9 lifetimes: true }"))
+                        .getDict()
+                        .getEntries()
+                        .getLifetimesList()
+                        .stream()
+                        .map(lifetime -> lifetime.getTtlNanos() > 0)
+                        .toList());
         SharedNamespace namespace = trial.create(HoldfastClient::newNamespace);
         trial.expect(
                 "page through a namespace",
