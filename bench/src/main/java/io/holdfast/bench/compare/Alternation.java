@@ -16,8 +16,8 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
         List<Pair> quietest = quietest(load, millis);
         List<Sample> first = quietest.stream().map(Pair::first).toList();
         List<Sample> second = quietest.stream().map(Pair::second).toList();
-        report.add(ours.product, load, first);
-        report.add(theirs.product, theirLoad(load), second);
+        report.add(ours.product, load.toString(), first);
+        report.add(theirs.product, theirLoad(load).toString(), second);
         report.add(new Comparison(
                 hasOneCluster() ? Product.BASE : theirs.product,
                 load.toString(),
@@ -100,7 +100,7 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
             throws IOException, InterruptedException {
         before.add(cluster.measure(new Load(Operation.PUT, 1, 100), 1_000));
         double millis = outage.measure(cluster);
-        report.add(cluster.product, outage, millis);
+        report.add(cluster.product, outage.toString(), millis);
         return millis;
     }
 }

@@ -11,21 +11,32 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Compares Holdfast with one peer after the other. Both clusters run, and take turns under load. */
+/**
+ * Compares Holdfast with its peers: first in {@link OrdinaryUse}, and then warm. For the warm loads, Holdfast and one
+ * peer run together, and take turns under load.
+ */
 @Command(
         name = "compare",
         mixinStandardHelpOptions = true,
         showDefaultValues = true,
-        description = "Compares Holdfast with other systems on this machine, in alternating windows. Needs Linux.")
+        description = {
+            "Compares Holdfast with other systems on this machine. Needs Linux.",
+            "Measures ordinary use on new clusters, and then warm loads in alternating windows.",
+            "An option of one part selects only that part. --profile and --quick apply to both."
+        })
 public final class CompareCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    @ArgGroup(exclusive = false, heading = "Ordinary use:%n")
+    private OrdinaryUse ordinary = new OrdinaryUse();
 
     @Option(
             names = "--peers",
@@ -36,7 +47,7 @@ public final class CompareCommand implements Callable<Integer> {
     private Set<Product> peers = EnumSet.range(Product.ZOOKEEPER, Product.JGROUPS);
 
     @Option(names = "--ops", split = ",", paramLabel = "NAME", description = "The operations.")
-    private Set<Operation> operations = EnumSet.allOf(Operation.class);
+    private Set<Operation> operations = EnumSet.complementOf(EnumSet.of(Operation.RANDOM));
 
     @Option(names = "--callers", split = ",", paramLabel = "N", description = "The numbers of calling threads.")
     private List<Integer> callers = List.of(1, 16, 64, 256);
@@ -66,7 +77,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(names = "--profile", description = "Records flame graphs of Holdfast for each load.")
     private boolean isProfiled;
 
-    @Option(names = "--quick", description = "Tries the setup: 6 s of warm-up, two short pairs, and no verdicts.")
+    @Option(names = "--quick", description = "Tries the setup: each load runs for a moment, without verdicts.")
     private boolean isQuick;
 
     @Override
@@ -77,8 +88,14 @@ public final class CompareCommand implements Callable<Integer> {
         Report report = new Report(folder);
         boolean isComplete = true;
         try {
-            for (Product peer : peers) {
-                isComplete &= compare(peer, folder.resolve(peer.toString()), report);
+            if (!selectsWarm()) {
+                isComplete = ordinary.measure(folder, report, isProfiled, isQuick);
+            }
+            if (!selectsOrdinary()) {
+                report.beginRatios();
+                for (Product peer : peers) {
+                    isComplete &= compare(peer, folder.resolve(peer.toString()), report);
+                }
             }
         } finally {
             System.out.println("Report: " + report.write().toAbsolutePath());
@@ -86,7 +103,23 @@ public final class CompareCommand implements Callable<Integer> {
         return isComplete ? 0 : 1;
     }
 
+    boolean selectsOrdinary() {
+        return spec.commandLine().getParseResult().matchedOptions().stream().anyMatch(option -> option.group() != null);
+    }
+
+    boolean selectsWarm() {
+        return spec.commandLine().getParseResult().matchedOptions().stream()
+                .anyMatch(option -> option.group() == null
+                        && !Set.of("--profile", "--quick").contains(option.longestName()));
+    }
+
     private void checkOptions() {
+        if (selectsOrdinary() && selectsWarm()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Use the options of ordinary use, such as --systems, or those of warm loads, such as --peers.");
+        }
+        ordinary.check(spec.commandLine());
         if (peers.contains(Product.HOLDFAST)) {
             throw new ParameterException(
                     spec.commandLine(), "Holdfast always runs; name only other systems with --peers.");
@@ -157,7 +190,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
         if (isProfiled) {
             for (Load load : loads) {
-                turns.report().addProfiles(load, FlameGraphs.record(turns.ours(), load));
+                turns.report().addProfiles(load.toString(), FlameGraphs.record(turns.ours(), load));
             }
         }
         for (Outage outage : outages) {

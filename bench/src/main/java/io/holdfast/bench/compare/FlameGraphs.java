@@ -9,7 +9,7 @@ import one.profiler.AsyncProfilerLoader;
 
 /**
  * Records CPU profiles of the leader, a follower and the client with async-profiler. The profiler slows them down, so
- * it runs after all measured windows.
+ * for warm loads it runs after all measured windows.
  */
 final class FlameGraphs {
     private static final long WINDOW_MILLIS = 5_000;
@@ -18,15 +18,26 @@ final class FlameGraphs {
 
     /** Runs one window, and returns the page of each role. A file with its collapsed stacks is beside each page. */
     static Map<String, Path> record(Deployment cluster, Load load) throws IOException, InterruptedException {
+        Map<String, Long> processes = start(cluster);
+        cluster.run(load, WINDOW_MILLIS);
+        return stop(cluster, processes, load.operation() + "-" + load.callers());
+    }
+
+    /** Starts the profilers, and returns the process of each role. */
+    static Map<String, Long> start(Deployment cluster) throws IOException, InterruptedException {
         Map<String, Long> processes = processes(cluster);
         for (long process : processes.values()) {
             // Unlike perf events, this timer needs no privileges.
             AsyncProfilerLoader.executeProfiler("start", "-e", "ctimer", "-i", "2ms", Long.toString(process));
         }
-        cluster.run(load, WINDOW_MILLIS);
+        return processes;
+    }
+
+    /** Stops the profilers, and returns the page of each role. */
+    static Map<String, Path> stop(Deployment cluster, Map<String, Long> processes, String prefix) throws IOException {
         Map<String, Path> pages = new LinkedHashMap<>();
         for (Map.Entry<String, Long> process : processes.entrySet()) {
-            String name = load.operation() + "-" + load.callers() + "-" + process.getKey();
+            String name = prefix + "-" + process.getKey();
             Path page = cluster.layout.folder().resolve(name + ".html");
             write("stop", page, process.getValue());
             write("dump", page.resolveSibling(name + ".collapsed"), process.getValue());

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Driver of Holdfast. All callers share one client. Its process uses TLS if its folder has certificates. */
+/** Driver of Holdfast. Its process uses TLS if its folder has certificates. */
 public final class HoldfastDriver implements Driver {
     private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
 
@@ -71,6 +71,10 @@ public final class HoldfastDriver implements Driver {
                 var locks = client.locks("keyed");
                 long[] keys = {0};
                 yield () -> locks.get(name + ":" + keys[0]++).acquire().release();
+            }
+            case RANDOM -> {
+                var dict = client.dict(name, String.class, byte[].class);
+                yield () -> dict.put("key-" + Driver.randomKey(), VALUE);
             }
             case TRANSFER -> transfer(client.dict(name, String.class, Long.class));
             case CACHED -> {

@@ -12,6 +12,7 @@ import static io.holdfast.bench.driver.Operation.LOCK;
 import static io.holdfast.bench.driver.Operation.MAP;
 import static io.holdfast.bench.driver.Operation.PUT;
 import static io.holdfast.bench.driver.Operation.QUEUE;
+import static io.holdfast.bench.driver.Operation.RANDOM;
 import static io.holdfast.bench.driver.Operation.READ;
 import static io.holdfast.bench.driver.Operation.SEMAPHORE;
 import static io.holdfast.bench.driver.Operation.STALE;
@@ -112,6 +113,7 @@ enum Product {
                             "tickTime=2000",
                             "initLimit=10",
                             "syncLimit=5",
+                            "maxClientCnxns=0",
                             "admin.enableServer=false",
                             "dataDir=" + data,
                             "clientPortAddress=127.0.0.1",
@@ -236,7 +238,9 @@ enum Product {
             case ZOOKEEPER ->
                 !Set.of(BULK, TRANSFER, FOLLOWED, FANOUT, CACHED, MAP).contains(operation);
             case ETCD ->
-                Set.of(LOCK, ADD, PUT, READ, STALE, CONTENDED, TRANSFER, WATCHED, WATCH, WATCH100, FANOUT)
+                Set.of(
+                                LOCK, ADD, PUT, READ, STALE, CONTENDED, TRANSFER, WATCHED, WATCH, WATCH100, FANOUT,
+                                KEYED, RANDOM)
                         .contains(operation);
             case HAZELCAST ->
                 Set.of(LOCK, SEMAPHORE, ADD, PUT, READ, QUEUE, BULK, CONTENDED).contains(operation);
@@ -255,6 +259,26 @@ enum Product {
                         ? Optional.empty()
                         : Optional.of("set BENCH_BEFORE to another checkout, and build that with bin/holdfast --help");
             default -> Optional.empty();
+        };
+    }
+
+    /** Returns the command that writes one entry; empty if the product has no command line here. */
+    List<String> commandLine(Layout at) {
+        return switch (this) {
+            case HOLDFAST, BEFORE ->
+                List.of(
+                        (this == BEFORE ? before() : ".") + "/bin/holdfast",
+                        "set",
+                        "settings",
+                        "colour",
+                        "red",
+                        "--endpoints",
+                        at.clientAddresses());
+            case ETCD ->
+                missing("etcdctl", "etcd-client").isPresent()
+                        ? List.of()
+                        : List.of("etcdctl", "put", "colour", "red", "--endpoints", at.clientAddresses());
+            default -> List.of();
         };
     }
 

@@ -20,11 +20,13 @@ final class Report {
             div { overflow-x: auto }
             table { border-collapse: collapse; white-space: nowrap; font-variant-numeric: tabular-nums }
             td, th { padding: .25rem .7rem; text-align: left; border-bottom: 1px solid #8884 }
+            caption { text-align: left; font-weight: bold; padding: 1rem .7rem .25rem }
             circle { fill: #2f81f7; opacity: .7 }
             path { stroke: #888 }
             """;
 
     private final Path folder;
+    private final Markup tables = new Markup();
     private final Markup ratios = new Markup();
     private final Markup costs = new Markup();
     private final Markup notes = new Markup();
@@ -32,8 +34,6 @@ final class Report {
 
     Report(Path folder) {
         this.folder = folder;
-        print(Comparison.header());
-        row(ratios, "th", Comparison.header()).add("<th>each pair, from 0.1 to 10");
         row(
                 costs,
                 "th",
@@ -48,6 +48,31 @@ final class Report {
                         "flushes",
                         "segments",
                         "most / fewest calls"));
+    }
+
+    /** Begins the table of the warm loads. */
+    void beginRatios() {
+        print(Comparison.header());
+        ratios.add("<caption>Warm nodes</caption>");
+        row(ratios, "th", Comparison.header()).add("<th>each pair, from 0.1 to 10");
+    }
+
+    /** Adds a table whose first row is the header, and prints it as Markdown. Leaves out a table without data. */
+    void addTable(String title, List<List<String>> rows) {
+        if (rows.size() < 2) {
+            return;
+        }
+        System.out.printf("%n%s%n%n", title);
+        tables.add("<div><table><caption>%s</caption>", title);
+        for (int i = 0; i < rows.size(); i++) {
+            row(tables, i == 0 ? "th" : "td", rows.get(i));
+            System.out.println("| " + String.join(" | ", rows.get(i)) + " |");
+            if (i == 0) {
+                System.out.println("|---".repeat(rows.get(0).size()) + "|");
+            }
+        }
+        tables.add("</table></div>");
+        System.out.println();
     }
 
     void note(String text) {
@@ -65,8 +90,8 @@ final class Report {
         ratios.add("</svg>");
     }
 
-    void add(Product product, Outage outage, double millis) {
-        raw.add(product + "\t" + outage + "\t" + Math.round(millis * 1e6));
+    void add(Product product, String event, double millis) {
+        raw.add(product + "\t" + event + "\t" + Math.round(millis * 1e6));
     }
 
     void addIdle(Product product, Usage usage, long millis) {
@@ -75,14 +100,14 @@ final class Report {
     }
 
     /** Adds links to the flame graphs of a load. */
-    void addProfiles(Load load, Map<String, Path> pages) {
+    void addProfiles(String load, Map<String, Path> pages) {
         notes.add("<li>Flame graphs of %s:", load);
         pages.forEach((role, page) ->
                 notes.add(" <a href='%s'>%s</a>", folder.toAbsolutePath().relativize(page), role));
     }
 
     /** Adds the raw data of all windows, and the costs of the window with the median rate. */
-    void add(Product product, Load load, List<Sample> samples) {
+    void add(Product product, String load, List<Sample> samples) {
         samples.forEach(
                 each -> raw.add(product + "\t" + load + "\t" + each.window().encode() + "\t" + each.usage()));
         Sample sample = samples.stream()
@@ -128,8 +153,8 @@ final class Report {
                 <!doctype html><html lang='en'><meta charset='utf-8'><title>Holdfast: comparison</title>
                 <meta name='viewport' content='width=device-width'><style>%s</style>
                 <h1>Holdfast and its peers</h1><ul>%s</ul>
-                <h2>Ratios</h2><p>Above 1, Holdfast is faster. Times are medians.<div><table>%s</table></div>
+                <h2>Ratios</h2><p>Above 1, Holdfast is better. Times are medians.</p>%s<div><table>%s</table></div>
                 <h2>Costs</h2><p>CPU time, disk flushes and TCP segments are per call.<div><table>%s</table></div>
-                """, STYLE, notes, ratios, costs).toString());
+                """, STYLE, notes, tables, ratios, costs).toString());
     }
 }

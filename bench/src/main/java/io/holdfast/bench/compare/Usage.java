@@ -46,14 +46,22 @@ record Usage(List<Long> own, long others, long all, long segments, long flushes,
                 - own.stream().mapToLong(Long::longValue).sum();
         long resident = 0;
         for (long node : processes.subList(0, processes.size() - 1)) {
-            resident = Math.max(
-                    resident,
-                    table(node + "/status").stream()
-                            .filter(row -> row[0].equals("VmRSS:"))
-                            .mapToLong(row -> Long.parseLong(row[1]))
-                            .sum());
+            resident = Math.max(resident, mebibytes(node, "VmRSS:"));
         }
-        return new Usage(own, others, all, readSegments(), readFlushes(), resident >> 10);
+        return new Usage(own, others, all, readSegments(), readFlushes(), resident);
+    }
+
+    /** Returns the largest resident memory that a process has had since its start. */
+    static long peakMebibytes(long process) throws IOException {
+        return mebibytes(process, "VmHWM:");
+    }
+
+    private static long mebibytes(long process, String field) throws IOException {
+        return table(process + "/status").stream()
+                        .filter(row -> row[0].equals(field))
+                        .mapToLong(row -> Long.parseLong(row[1]))
+                        .sum()
+                / 1024;
     }
 
     private static long ticks(long process) {

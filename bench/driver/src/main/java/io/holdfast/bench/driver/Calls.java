@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Calls of all callers of a driver process, and the further clients that watch or campaign. Not thread-safe. */
+/** Calls of all callers of a driver process, and the further clients that they need. Not thread-safe. */
 final class Calls {
-    /** Maximum number of further clients. With only one, its library could serve all watchers from one event. */
-    private static final int FURTHER_CLIENTS = 10;
+    /** Maximum number of watching clients. With only one, its library could serve all watchers from one event. */
+    private static final int WATCHING_CLIENTS = 10;
 
     private final Callable<Driver> connect;
     private final Driver driver;
     private final List<Driver> further = new ArrayList<>();
     private final Map<Operation, List<Driver.Call>> opened = new EnumMap<>(Operation.class);
+    private final Map<Operation, List<Driver.Call>> openedApart = new EnumMap<>(Operation.class);
     private final Map<Operation, Watchers> watchers = new EnumMap<>(Operation.class);
     private boolean isFollowed;
 
@@ -33,9 +34,23 @@ final class Calls {
     List<Driver.Call> of(Operation operation, int callers) throws Exception {
         List<Driver.Call> calls = opened.computeIfAbsent(operation, absent -> new ArrayList<>());
         while (calls.size() < callers) {
-            calls.add(open(operation, operation + "-" + (operation.isContended() ? 0 : calls.size())));
+            calls.add(open(operation, name(operation, calls.size())));
         }
         return calls.subList(0, callers);
+    }
+
+    /** Returns calls like {@link #of}, but each caller has its own client, and all share one queue. */
+    List<Driver.Call> apart(Operation operation, int callers) throws Exception {
+        List<Driver.Call> calls = openedApart.computeIfAbsent(operation, absent -> new ArrayList<>());
+        for (int i = calls.size(); i < callers; i++) {
+            Driver client = i == 0 ? driver : further(i).get(i - 1);
+            calls.add(client.open(operation, name(operation, operation == Operation.QUEUE ? 0 : i)));
+        }
+        return calls.subList(0, callers);
+    }
+
+    private static String name(Operation operation, int caller) {
+        return operation + "-" + (operation.isContended() || operation == Operation.RANDOM ? 0 : caller);
     }
 
     private Driver.Call open(Operation operation, String name) throws Exception {
@@ -63,7 +78,7 @@ final class Calls {
     private Watchers watchers(Operation operation, String name, int count) throws Exception {
         Watchers all = watchers.get(operation);
         if (all == null) {
-            all = new Watchers(driver, further(Math.min(count, FURTHER_CLIENTS)), name, count);
+            all = new Watchers(driver, further(Math.min(count, WATCHING_CLIENTS)), name, count);
             watchers.put(operation, all);
         }
         return all;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /** Client of one system. Safe for any thread. */
@@ -59,6 +60,11 @@ public interface Driver {
                 : new Pair(
                         () -> queue.addAll(items),
                         () -> check(queue.drainTo(new ArrayList<>(), items.size()) == items.size()));
+    }
+
+    /** Returns the next key of {@link Operation#RANDOM}. */
+    static int randomKey() {
+        return ThreadLocalRandom.current().nextInt(Operation.RANDOM_KEYS);
     }
 
     /** Fails a call that has a wrong result, so that it is not counted. */

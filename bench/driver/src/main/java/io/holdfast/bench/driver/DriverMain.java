@@ -4,7 +4,10 @@ package io.holdfast.bench.driver;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Runs the requests on standard input, one per line. Each reply is a line of standard output that begins with {@value
@@ -12,6 +15,8 @@ import java.util.concurrent.Callable;
  *
  * <ul>
  *   <li>{@code run OPERATION CALLERS MILLIS RATE} returns a {@link Window}.
+ *   <li>{@code apart OPERATION CALLERS MILLIS RATE} does the same with a client for each caller.
+ *   <li>{@code steady MILLIS RATE} alternates a lock pair and a put, and returns their windows with a space between.
  *   <li>{@code recover} returns when a put is acknowledged; see {@link Callers#recover}.
  *   <li>{@code hold NAME} acquires a lock, and never releases it.
  *   <li>{@code lead NAME} returns when this process is elected, and never resigns.
@@ -45,12 +50,21 @@ public final class DriverMain {
 
     private String answer(String[] words) throws Exception {
         switch (words[0]) {
-            case "run" -> {
+            case "run", "apart" -> {
                 Operation operation = Operation.valueOf(words[1]);
-                var all = calls.of(operation, Integer.parseInt(words[2]));
+                int count = Integer.parseInt(words[2]);
+                var all = words[0].equals("run") ? calls.of(operation, count) : calls.apart(operation, count);
                 long millis = Long.parseLong(words[3]);
                 return callers.run(all, operation == Operation.BARRIER, millis, Double.parseDouble(words[4]))
                         .encode();
+            }
+            case "steady" -> {
+                var both = List.of(
+                        calls.of(Operation.LOCK, 1).get(0),
+                        calls.of(Operation.PUT, 1).get(0));
+                long nanos = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(words[1]));
+                LoadLoop loop = new LoadLoop(new LoadLoop.Time() {}, nanos, Double.parseDouble(words[2]));
+                return loop.runInTurn(both).stream().map(Window::encode).collect(Collectors.joining(" "));
             }
             case "recover" -> callers.recover(calls.of(Operation.PUT, 1).get(0));
             case "hold" ->

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.driver;
 
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,6 +62,27 @@ final class LoadLoop {
             call.run();
             latencies.recordValue(time.now() - start);
         }
+    }
+
+    /**
+     * Runs the calls in turn as the only caller, and returns a window for each. Its latencies count from the real start
+     * of a call, because at a low rate the delay of the timer would be a large part of them.
+     */
+    List<Window> runInTurn(List<Driver.Call> calls) throws Exception {
+        List<Histogram> each = calls.stream().map(call -> new Histogram(3)).toList();
+        int[] turn = {0};
+        Driver.Call next = () -> {
+            int index = turn[0]++ % calls.size();
+            long start = time.now();
+            calls.get(index).run();
+            each.get(index).recordValue(time.now() - start);
+        };
+        run(next, false);
+        time.await(end);
+        long nanos = time.now() - begin;
+        return each.stream()
+                .map(own -> new Window(nanos, own.getTotalCount(), own.getTotalCount(), own))
+                .toList();
     }
 
     private synchronized boolean hasRound(long round) {

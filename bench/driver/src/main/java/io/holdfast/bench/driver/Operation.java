@@ -44,7 +44,12 @@ public enum Operation {
     /** Reads {@value #CACHED_KEYS} keys of a {@code ConcurrentHashMap}. */
     MAP,
     /** Resigns as the leader of an election, and waits until another client is elected. */
-    HANDOVER;
+    HANDOVER,
+    /** Writes 100 bytes to a random one of {@value #RANDOM_KEYS} keys. No key exists at first. */
+    RANDOM;
+
+    /** Number of keys of {@link #RANDOM}. All callers share them. */
+    public static final int RANDOM_KEYS = 1_000_000;
 
     /** Number of keys of {@link #CACHED} and {@link #MAP}. */
     public static final int CACHED_KEYS = 1_000;

@@ -3,6 +3,7 @@ package io.holdfast.bench.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,15 @@ class LoadLoopTest {
 
         assertThat(window.rate()).isEqualTo(100);
         assertThat(window.millisAt(90)).as("the 11th call: 500 + 10 - 100 ms").isBetween(410.0, 411.0);
+    }
+
+    @Test
+    void callsInTurn_shareTheRate_andHaveTheirOwnLatencies() throws Exception {
+        List<Window> windows = new LoadLoop(time, 1_000 * MILLI, 10)
+                .runInTurn(List.of(() -> now += 7 * MILLI, () -> now += 2 * MILLI));
+
+        assertThat(windows).extracting(Window::rate).containsExactly(5.0, 5.0);
+        assertThat(windows).extracting(each -> Math.round(each.millisAt(50))).containsExactly(7L, 2L);
     }
 
     @Test

@@ -19,7 +19,9 @@ import io.holdfast.bench.driver.Operation;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Driver of etcd with jetcd. An increment is a read and a compare-and-set. */
@@ -48,25 +50,36 @@ public final class EtcdDriver implements Driver {
 
     @Override
     public Driver.Call open(Operation operation, String name) throws Exception {
-        ByteSequence key = ByteSequence.from(name, StandardCharsets.UTF_8);
+        ByteSequence key = bytes(name);
         store.put(key, VALUE).get();
         GetOption read = GetOption.builder()
                 .withSerializable(operation == Operation.STALE)
                 .build();
         return switch (operation) {
-            case LOCK, CONTENDED -> lock(key);
+            case LOCK, CONTENDED -> lock(() -> key);
+            case KEYED -> {
+                long[] keys = {0};
+                yield lock(() -> bytes(name + ":" + keys[0]++));
+            }
+            case RANDOM ->
+                () -> store.put(bytes(name + "/" + Driver.randomKey()), VALUE).get();
+            case QUEUE ->
+                new Driver.Pair(
+                        () -> store.put(bytes(name + "/" + UUID.randomUUID()), VALUE)
+                                .get(),
+                        () -> take(bytes(name + "/")));
             case ADD -> () -> increment(key);
             case PUT -> () -> store.put(key, VALUE).get();
             case READ -> () -> Driver.check(store.get(key, read).get().getCount() == 1);
             case STALE -> () -> store.get(key, read).get();
-            case TRANSFER -> transfer(key, ByteSequence.from(name + "/to", StandardCharsets.UTF_8));
+            case TRANSFER -> transfer(key, bytes(name + "/to"));
             default -> throw new UnsupportedOperationException(operation.toString());
         };
     }
 
     @Override
     public Consumer<byte[]> writer(String name) throws Exception {
-        ByteSequence key = ByteSequence.from(name, StandardCharsets.UTF_8);
+        ByteSequence key = bytes(name);
         store.put(key, VALUE).get();
         return value -> {
             var unused = store.put(key, ByteSequence.from(value));
@@ -75,7 +88,7 @@ public final class EtcdDriver implements Driver {
 
     @Override
     public void watch(String name, Consumer<byte[]> listener) throws Exception {
-        ByteSequence key = ByteSequence.from(name, StandardCharsets.UTF_8);
+        ByteSequence key = bytes(name);
         long next = store.get(key).get().getHeader().getRevision() + 1;
         client.getWatchClient()
                 .watch(
@@ -106,13 +119,32 @@ public final class EtcdDriver implements Driver {
     }
 
     /** Uses one lease for each caller, because callers with the same lease would share the lock. */
-    private Driver.Call lock(ByteSequence name) throws Exception {
+    private Driver.Call lock(Supplier<ByteSequence> names) throws Exception {
         long lease = client.getLeaseClient().grant(TTL_SECONDS).get().getID();
         client.getLeaseClient().keepAlive(lease, Observers.observer(renewed -> {}));
-        ByteSequence[] held = {name};
+        ByteSequence[] held = {ByteSequence.EMPTY};
         return new Driver.Pair(
-                () -> held[0] = client.getLockClient().lock(name, lease).get().getKey(),
+                () -> held[0] =
+                        client.getLockClient().lock(names.get(), lease).get().getKey(),
                 () -> client.getLockClient().unlock(held[0]).get());
+    }
+
+    /** Takes the oldest key with the prefix. etcd has no queue, so the takers compete to delete that key. */
+    private void take(ByteSequence prefix) throws Exception {
+        GetOption oldest = GetOption.builder()
+                .isPrefix(true)
+                .withSortField(GetOption.SortTarget.MOD)
+                .withSortOrder(GetOption.SortOrder.ASCEND)
+                .withLimit(1)
+                .build();
+        ByteSequence first;
+        do {
+            first = store.get(prefix, oldest).get().getKvs().get(0).getKey();
+        } while (store.delete(first).get().getDeleted() == 0);
+    }
+
+    private static ByteSequence bytes(String text) {
+        return ByteSequence.from(text, StandardCharsets.UTF_8);
     }
 
     private void increment(ByteSequence key) throws Exception {

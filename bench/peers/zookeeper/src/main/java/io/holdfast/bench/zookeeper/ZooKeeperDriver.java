@@ -5,6 +5,7 @@ import io.holdfast.bench.driver.Driver;
 import io.holdfast.bench.driver.DriverMain;
 import io.holdfast.bench.driver.Operation;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.curator.RetryPolicy;
@@ -25,6 +26,9 @@ public final class ZooKeeperDriver implements Driver {
     private static final byte[] VALUE = new byte[Operation.VALUE_BYTES];
 
     private static final RetryPolicy RETRY = new RetryForever(100);
+
+    /** Has 1 for each random key that exists. ZooKeeper has no upsert, and a wrong guess would cost a second write. */
+    private static final AtomicIntegerArray CREATED = new AtomicIntegerArray(Operation.RANDOM_KEYS);
 
     private final CuratorFramework client;
 
@@ -64,6 +68,7 @@ public final class ZooKeeperDriver implements Driver {
                 var queue = new SimpleDistributedQueue(client, path);
                 yield new Driver.Pair(() -> queue.offer(VALUE), () -> Driver.check(queue.poll() != null));
             }
+            case RANDOM -> () -> put(path, Driver.randomKey());
             case BARRIER -> barrier(path);
             case KEYED -> {
                 long[] keys = {0};
@@ -107,6 +112,15 @@ public final class ZooKeeperDriver implements Driver {
         LeaderLatch latch = new LeaderLatch(client, "/" + name);
         latch.start();
         return new Driver.Pair(latch::await, latch::close);
+    }
+
+    private void put(String parent, int key) throws Exception {
+        if (CREATED.get(key) == 1) {
+            client.setData().forPath(parent + "/" + key, VALUE);
+        } else {
+            client.create().orSetData().forPath(parent + "/" + key, VALUE);
+            CREATED.set(key, 1);
+        }
     }
 
     private Driver.Call read(String path) {
