@@ -3,6 +3,8 @@ package io.holdfast.chaos.workload;
 
 import static io.holdfast.chaos.workload.Wire.to;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.SharedArray;
 import io.holdfast.client.dict.SharedDict;
@@ -10,6 +12,8 @@ import io.holdfast.client.list.SharedList;
 import io.holdfast.client.namespace.SharedNamespace;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.protocol.v1.QueueWithheld;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,14 +120,18 @@ final class PageScript implements Script {
                     queue.receive();
                 },
                 List.of(5, 7),
-                () -> wire
-                        .query(to("queue", queue, "page { limit: 9 withheld: '' }"))
-                        .getQueue()
-                        .getWithheld()
-                        .getValuesList()
-                        .stream()
-                        .map(value -> value.getInteger())
-                        .toList());
+                () -> {
+                    QueueWithheld deliveries = withheld(wire, queue, ByteString.EMPTY);
+                    QueueWithheld delayed = withheld(wire, queue, deliveries.getNext());
+                    return List.of(
+                            deliveries.getValues(0).getInteger(),
+                            delayed.getValues(0).getInteger());
+                });
+    }
+
+    private static QueueWithheld withheld(Wire wire, SharedQueue<Long> queue, ByteString after) throws IOException {
+        String page = "page { limit: 1 withheld: '" + TextFormat.escapeBytes(after) + "' }";
+        return wire.query(to("queue", queue, page)).getQueue().getWithheld();
     }
 
     private static void maps(Trial trial, Wire wire) {
