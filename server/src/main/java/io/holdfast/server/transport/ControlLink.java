@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class ControlLink {
     private static final double HEARTBEAT = 0.55;
 
     /** Time without a request after which the link is tested, so that a round finds a working connection. */
-    private static final long IDLE_NANOS = 2_000_000_000L;
+    private static final long IDLE_NANOS = NetworkDelay.PERIOD_NANOS;
 
     private static final long PAUSE_MILLIS = 50;
 
@@ -40,17 +41,21 @@ final class ControlLink {
     private final PeerLink link;
     private final PeerLink entriesLink;
     private final LeadershipRounds rounds;
+    private final NetworkDelay delay;
     private final RaftRpcRequestProto termRequest;
     private final int timeoutMillis;
     private final Thread thread;
+    private volatile boolean isHeartbeatRequested;
     private long usedAt = System.nanoTime() - IDLE_NANOS;
 
-    ControlLink(Replicator replicator, PeerLink link, PeerLink entriesLink, LeadershipRounds rounds) {
+    ControlLink(
+            Replicator replicator, PeerLink link, PeerLink entriesLink, LeadershipRounds rounds, NetworkDelay delay) {
         RaftServer.Division server = replicator.getServer();
         this.replicator = replicator;
         this.link = link;
         this.entriesLink = entriesLink;
         this.rounds = rounds;
+        this.delay = delay;
         this.termRequest = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(server.getId().toByteString())
                 .setReplyId(replicator.getFollowerId().toByteString())
@@ -67,6 +72,12 @@ final class ControlLink {
 
     void start() {
         thread.start();
+    }
+
+    /** Sends a heartbeat soon. Any thread may call this method. */
+    void requestHeartbeat() {
+        isHeartbeatRequested = true;
+        LockSupport.unpark(thread);
     }
 
     private void run() {
@@ -100,11 +111,14 @@ final class ControlLink {
         LeadershipRounds.Round round = rounds.waitingFor(replicator.getFollowerId());
         if (heartbeatMillis <= 0) {
             replicator.getLeaderState().checkHealth(replicator.getFollower());
-            heartbeat();
+            heartbeat(round);
+        } else if (isHeartbeatRequested && now - usedAt < IDLE_NANOS) {
+            heartbeat(round);
         } else if (round != null || now - usedAt >= IDLE_NANOS) {
             usedAt = now;
             long term = TermIndexProto.parseFrom(link.call(FrameType.TERM, termRequest, timeoutMillis))
                     .getTerm();
+            delay.probed(System.nanoTime() - now);
             if (round != null && !round.reply(replicator.getFollowerId(), term)) {
                 replicator.onFollowerTerm(term);
             }
@@ -113,8 +127,9 @@ final class ControlLink {
         }
     }
 
-    /** Sends a heartbeat that refers to no entry, and therefore commits none. */
-    private void heartbeat() throws IOException {
+    /** Sends a heartbeat that refers to no entry, and therefore commits none. It also serves a round. */
+    private void heartbeat(LeadershipRounds.@Nullable Round round) throws IOException {
+        isHeartbeatRequested = false;
         AppendEntriesRequestProto request = replicator.newRequest(link, List.of(), null).toBuilder()
                 .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
                 .build();
@@ -124,6 +139,8 @@ final class ControlLink {
         replicator.replied(reply.getTerm(), began);
         if (reply.getTerm() > request.getLeaderTerm()) {
             replicator.onFollowerTerm(reply.getTerm());
+        } else if (round != null) {
+            round.reply(replicator.getFollowerId(), reply.getTerm());
         }
     }
 

@@ -15,15 +15,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to one peer, one at a time. It connects when necessary. A failed call closes the connection, so a late
- * reply cannot be taken for that of a later request.
+ * Sends requests to one peer, which replies in their order. It connects when necessary. A failure closes the
+ * connection, so a late reply cannot be taken for that of a later request.
  *
- * <p>One thread calls {@link #call}. Any thread may call the other methods.
+ * <p>One thread sends and receives. Any thread may abort or close the link.
  */
 final class PeerLink implements AutoCloseable {
     /** Time without a reply after which a call ends if the name of the peer has lost the address of the connection. */
@@ -34,13 +35,17 @@ final class PeerLink implements AutoCloseable {
     private final Supplier<Endpoint> address;
     private final Optional<PortTls> tls;
     private final int connectMillis;
+
+    /** Number of requests without a reply. */
+    private final AtomicInteger awaited = new AtomicInteger();
+
     private @Nullable FrameSocket frames;
     private long repliedAt = System.nanoTime();
     private volatile @Nullable Socket socket;
     private volatile @Nullable InetAddress remote;
     private volatile long usedAt;
     private volatile long deadline;
-    private volatile boolean calling;
+
     private volatile boolean closed;
 
     /** @param address returns the address of the peer */
@@ -61,27 +66,65 @@ final class PeerLink implements AutoCloseable {
      * @throws IOException if there is no reply; the peer may have processed the request
      */
     byte[] call(FrameType type, MessageLite request, int timeoutMillis) throws IOException {
+        send(type, request, timeoutMillis);
+        return receive(timeoutMillis);
+    }
+
+    /** Sends a request. The caller must receive its reply, or disconnect. */
+    void send(FrameType type, MessageLite request, int timeoutMillis) throws IOException {
         try {
             usedAt = System.nanoTime();
-            FrameSocket open = frames != null ? frames : connect();
-            Objects.requireNonNull(socket).setSoTimeout(timeoutMillis);
-            deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-            calling = true;
+            if (frames == null) {
+                connect();
+            }
+            FrameSocket open = begin(timeoutMillis);
+            awaited.incrementAndGet();
             open.write(type, request.toByteArray());
-            FrameSocket.Frame reply = open.read();
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+            throw e;
+        }
+    }
+
+    /** Returns whether a reply begins within that time. After an exception, the caller must disconnect. */
+    boolean awaitReply(int millis) throws IOException {
+        Objects.requireNonNull(socket).setSoTimeout(millis);
+        return Objects.requireNonNull(frames).awaitFrame();
+    }
+
+    /** Returns the body of the reply to the oldest request. */
+    byte[] receive(int timeoutMillis) throws IOException {
+        try {
+            FrameSocket.Frame reply = begin(timeoutMillis).read();
+            awaited.decrementAndGet();
             repliedAt = System.nanoTime();
             if (reply.type() != FrameType.REPLY) {
                 throw new IOException(new String(reply.body(), StandardCharsets.UTF_8));
             }
             return reply.body();
         } catch (IOException | RuntimeException e) {
-            frames = null;
-            FrameSocket.close(socket);
-            tls.ifPresent(secure -> secure.callFailed(address.get(), e));
+            failed(e);
             throw e;
-        } finally {
-            calling = false;
         }
+    }
+
+    private FrameSocket begin(int timeoutMillis) throws IOException {
+        Objects.requireNonNull(socket).setSoTimeout(timeoutMillis);
+        deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+
+        return Objects.requireNonNull(frames);
+    }
+
+    private void failed(Exception cause) {
+        disconnect();
+        tls.ifPresent(secure -> secure.callFailed(address.get(), cause));
+    }
+
+    /** Closes the connection. The next request opens another one. */
+    void disconnect() {
+        awaited.set(0);
+        frames = null;
+        FrameSocket.close(socket);
     }
 
     /** Returns the nanoseconds since the last reply, at least 1. Only the thread that calls may use this method. */
@@ -89,12 +132,11 @@ final class PeerLink implements AutoCloseable {
         return Math.max(1, System.nanoTime() - repliedAt);
     }
 
-    private FrameSocket connect() throws IOException {
+    private void connect() throws IOException {
         Endpoint to = address.get();
         Socket opened = connect(to);
         opened.setTcpNoDelay(true);
         frames = new FrameSocket(tls.isPresent() ? tls.get().connect(opened, to) : opened);
-        return frames;
     }
 
     /** Connects to the first address of the host that accepts. */
@@ -135,7 +177,7 @@ final class PeerLink implements AutoCloseable {
 
     /** Fails the current call if its timeout has passed. A socket has no timeout for a write that blocks. */
     void abortIfOverdue(long nowNanos) {
-        if (calling && nowNanos - deadline > 0) {
+        if (awaited.get() > 0 && nowNanos - deadline > 0) {
             FrameSocket.close(socket);
         }
     }

@@ -18,7 +18,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -34,9 +33,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Replicates the log of the leader to one follower.
  *
- * <p>One thread sends a request and waits for its reply. The entries that are appended meanwhile form the next request.
- * So no reply is late or out of order, and the state needs no lock. A {@link ControlLink} sends heartbeats while a
- * request takes long.
+ * <p>One thread sends the requests and reads their replies, so the state needs no lock. The entries that are appended
+ * meanwhile form the next request, which waits for room in the {@link AppendWindow}. A {@link ControlLink} sends
+ * heartbeats while a request takes long.
  */
 final class Replicator extends LogAppenderBase {
     private static final Logger EVENTS = LoggerFactory.getLogger(Replicator.class);
@@ -44,13 +43,7 @@ final class Replicator extends LogAppenderBase {
     /** Result of {@link #unconfirmedNanos} until a majority has replied in this term. */
     static final long NEVER_CONFIRMED = -1;
 
-    /** Size after which a request takes no further entry. */
-    private static final int REQUEST_BYTES = 1 << 20;
-
     private static final int REQUEST_ENTRIES = 1_024;
-
-    /** Lowest speed of a link with which requests do not time out. */
-    private static final int BYTES_PER_MILLI = 64;
 
     /** Timeout for a chunk of a snapshot. With the last one, the follower also waits for the readers of its store. */
     private static final int SNAPSHOT_MILLIS = 30_000;
@@ -68,6 +61,7 @@ final class Replicator extends LogAppenderBase {
 
     private final TransportHooks hooks;
     private final PeerLink link;
+    private final AppendWindow window;
     private final ControlLink control;
     private final LongConsumer roundTrips;
     private final long heartbeatNanos;
@@ -87,6 +81,7 @@ final class Replicator extends LogAppenderBase {
             FollowerInfo follower,
             TransportHooks hooks,
             LeadershipRounds rounds,
+            NetworkDelay delay,
             PeerLink link,
             PeerLink controlLink) {
         super(server, leader, follower);
@@ -94,10 +89,11 @@ final class Replicator extends LogAppenderBase {
 
         this.hooks = hooks;
         this.link = link;
-        this.control = new ControlLink(this, controlLink, link, rounds);
+        this.control = new ControlLink(this, controlLink, link, rounds, delay);
         this.roundTrips = hooks.roundTrips(follower.getId());
         this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(server.properties().minRpcTimeoutMs() / 2);
         this.timeoutMillis = 2 * electionMax;
+        this.window = new AppendWindow(link, delay, timeoutMillis);
         this.term = server.getInfo().getCurrentTerm();
     }
 
@@ -141,14 +137,63 @@ final class Replicator extends LogAppenderBase {
 
     private boolean append() throws IOException {
         long next = getFollower().getNextIndex();
+        TermIndex previous = before(next);
+        if (previous != null && previous.getTerm() == 0 && !continuesAt(previous)) {
+            return false;
+        }
+        AppendEntriesRequestProto request = newRequest(link, entriesFrom(next), previous);
+        // A confirmation waits for two heartbeats: one that fetches it, and one that passes it on.
+        heartbeatAt =
+                System.nanoTime() + heartbeatNanos / (request.getServerRequest().getTimeoutMs() == 0 ? 1 : 2);
+        getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
+        try {
+            window.send(next, request);
+            boolean isAccepted = true;
+            while (isAccepted && !window.isEmpty()) {
+                sendAheadUntilReply();
+                isAccepted = receive();
+            }
+            return isAccepted;
+        } finally {
+            window.clear();
+        }
+    }
+
+    private @Nullable TermIndex before(long next) throws IOException {
         TermIndex previous = getPrevious(next);
         if (previous == null && next > 0) {
             throw new IOException("entry " + (next - 1) + " was purged");
         }
-        if (previous != null && previous.getTerm() == 0 && !continuesAt(previous)) {
-            return false;
+        return previous;
+    }
+
+    /** Sends new entries while the window is open, if the log of the follower is known to fit. */
+    private void sendAheadUntilReply() throws IOException {
+        while (window.isOpen()
+                && isRunning()
+                && getFollower().getMatchIndex() == window.oldest().first() - 1) {
+            long next = window.newest().end();
+            if (next < getRaftLog().getNextIndex() && window.isDue()) {
+                sendAhead(next);
+            } else if (window.poll()) {
+                return;
+            }
         }
-        return append(next, previous);
+    }
+
+    /**
+     * Sends entries before the previous reply. The follower counts the age of a request from that reply, so this
+     * request must not bound its staleness. Heartbeats of the control link do that instead.
+     */
+    private void sendAhead(long next) throws IOException {
+        AppendEntriesRequestProto.Builder request = newRequest(link, entriesFrom(next), before(next)).toBuilder();
+        request.getServerRequestBuilder().setTimeoutMs(NEVER_CONFIRMED);
+        getFollower().updateLastRpcSendTime(false);
+        window.send(next, request.build());
+        if (System.nanoTime() - heartbeatAt >= 0) {
+            heartbeatAt = System.nanoTime() + heartbeatNanos / 2;
+            control.requestHeartbeat();
+        }
     }
 
     /**
@@ -162,22 +207,18 @@ final class Replicator extends LogAppenderBase {
         return committed == restored.getIndex();
     }
 
-    private boolean append(long next, @Nullable TermIndex previous) throws IOException {
+    /** Reads the next reply, and returns whether the follower has accepted its request. */
+    private boolean receive() throws IOException {
         FollowerInfo follower = getFollower();
-        List<LogEntryProto> entries = entriesFrom(next);
-        AppendEntriesRequestProto request = newRequest(link, entries, previous);
-        long began = System.nanoTime();
-        // A confirmation waits for two heartbeats: one that fetches it, and one that passes it on.
-        heartbeatAt = began + (request.getServerRequest().getTimeoutMs() == 0 ? heartbeatNanos : heartbeatNanos / 2);
-        follower.updateLastRpcSendTime(entries.isEmpty());
-        AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
-                link.call(FrameType.APPEND, request, timeoutMillis + request.getSerializedSize() / BYTES_PER_MILLI));
-        replied(reply.getTerm(), began);
+        AppendWindow.Sent sent = window.oldest();
+        long next = sent.first();
+        AppendEntriesReplyProto reply = window.receive();
+        replied(reply.getTerm(), sent.at());
         switch (reply.getResult()) {
             case SUCCESS -> {
-                if (!entries.isEmpty()) { // a heartbeat does not show that earlier entries are synced
-                    confirmed(next + entries.size() - 1);
-                    roundTrips.accept(System.nanoTime() - began);
+                if (sent.end() > next) { // a heartbeat does not show that earlier entries are synced
+                    confirmed(sent.end() - 1);
+                    roundTrips.accept(System.nanoTime() - sent.at());
                 } else if (Math.min(next - 1, reply.getFollowerCommit()) > follower.getMatchIndex()) {
                     confirmed(Math.min(next - 1, reply.getFollowerCommit())); // the reply for these entries was lost
                 }
@@ -211,10 +252,7 @@ final class Replicator extends LogAppenderBase {
      * are a majority, so that the follower's own term confirms the leader.
      */
     private long unconfirmedNanos() {
-        List<RaftPeerId> others = getServer().getRaftConf().getCurrentPeers().stream()
-                .map(RaftPeer::getId)
-                .filter(voter -> !voter.equals(getServer().getId()))
-                .toList();
+        List<RaftPeerId> others = SocketRpc.otherVoters(getServer());
         if (others.size() <= 2 && others.contains(getFollowerId())) {
             return 0;
         }
@@ -233,7 +271,7 @@ final class Replicator extends LogAppenderBase {
         List<LogEntryProto> entries = new ArrayList<>();
         long end = Math.min(getRaftLog().getNextIndex(), first + REQUEST_ENTRIES);
         int bytes = 0;
-        for (long index = first; index < end && bytes < REQUEST_BYTES; index++) {
+        for (long index = first; index < end && bytes < AppendWindow.BYTES; index++) {
             LogEntryProto entry = getRaftLog().get(index);
             if (entry == null) {
                 throw new IOException("entry " + index + " was purged");

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.transport;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -28,7 +32,28 @@ public final class SocketRpc implements RpcType {
 
     /** Returns the rounds of a server with this transport. */
     public static LeadershipRounds roundsOf(RaftServer.Division division) {
-        return ((SocketTransport) division.getRaftServer().getServerRpc()).rounds();
+        return transportOf(division).rounds();
+    }
+
+    /** Returns the nanoseconds of a round trip from a leader to its nearest majority; 0 on a fast network. */
+    public static long networkNanos(RaftServer.Division division) {
+        return NetworkDelay.ofMajority(otherVoters(division).stream()
+                .map(transportOf(division)::delayOf)
+                .toList());
+    }
+
+    /** Returns all voters but this server. */
+    public static List<RaftPeerId> otherVoters(RaftServer.Division division) {
+        List<RaftPeerId> others = new ArrayList<>();
+        for (RaftPeer voter : division.getRaftConf().getCurrentPeers()) {
+            others.add(voter.getId());
+        }
+        others.remove(division.getId());
+        return others;
+    }
+
+    private static SocketTransport transportOf(RaftServer.Division division) {
+        return (SocketTransport) division.getRaftServer().getServerRpc();
     }
 
     @Override
@@ -56,7 +81,9 @@ public final class SocketRpc implements RpcType {
                         () -> hooks.addressOf(follower.getPeer()),
                         hooks.tls(),
                         server.properties().maxRpcTimeoutMs());
-                return new Replicator(server, leader, follower, hooks, roundsOf(server), links.get(), links.get());
+                NetworkDelay delay = transportOf(server).delayOf(follower.getId());
+                return new Replicator(
+                        server, leader, follower, hooks, roundsOf(server), delay, links.get(), links.get());
             }
         };
     }

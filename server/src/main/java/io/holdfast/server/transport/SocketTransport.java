@@ -34,6 +34,7 @@ final class SocketTransport implements RaftServerRpc {
     private final TransportHooks hooks;
     private final LeadershipRounds rounds = new LeadershipRounds();
     private final Map<RaftPeerId, RaftPeer> peers = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, NetworkDelay> delays = new ConcurrentHashMap<>();
     private volatile @Nullable PeerServer listening;
 
     SocketTransport(RaftServer server, TransportHooks hooks) {
@@ -43,6 +44,10 @@ final class SocketTransport implements RaftServerRpc {
 
     LeadershipRounds rounds() {
         return rounds;
+    }
+
+    NetworkDelay delayOf(RaftPeerId peer) {
+        return delays.computeIfAbsent(peer, id -> new NetworkDelay(System::nanoTime));
     }
 
     @Override

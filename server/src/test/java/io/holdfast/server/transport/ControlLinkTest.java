@@ -165,7 +165,7 @@ class ControlLinkTest {
                 PeerLink blocked =
                         ScriptedGroup.linkTo(new Endpoint(ScriptedGroup.ANY_PORT.host(), frozen.getLocalPort()));
                 PeerLink link = ScriptedGroup.linkTo(group.n3.control.address())) {
-            new ControlLink(group.n3.replicator, link, blocked, new LeadershipRounds()).start();
+            new ControlLink(group.n3.replicator, link, blocked, new LeadershipRounds(), group.n3.delay).start();
             BytesValue large = BytesValue.of(ByteString.copyFrom(new byte[20 << 20]));
 
             assertThatThrownBy(() -> blocked.call(FrameType.APPEND, large, 1)).isInstanceOf(SocketException.class);
@@ -186,5 +186,17 @@ class ControlLinkTest {
 
         assertThat(round).isCompletedExceptionally();
         thread.join();
+    }
+
+    @Test
+    void heartbeat_servesARoundThatBeganBeforeIt() throws Exception {
+        group.start().elect();
+        Request earlier = port.next();
+        CompletableFuture<Void> round = round();
+        earlier.fail();
+        Request heartbeat = port.next();
+        assertThat(heartbeat.indexes()).isEmpty();
+        heartbeat.accept();
+        round.get();
     }
 }

@@ -187,4 +187,16 @@ class PeerLinkTest {
         assertThat(PeerRequests.synced(reply, 5)).isSameAs(reply);
         assertThatThrownBy(() -> PeerRequests.synced(reply, 4)).hasMessageContaining("not synced");
     }
+
+    @Test
+    void replies_arriveInOrder_afterAPollHasTimedOut() throws IOException {
+        link.send(FrameType.TERM, bytes(0), PATIENCE);
+        assertThat(link.awaitReply(1)).isFalse();
+        link.send(FrameType.APPEND, bytes(2), PATIENCE);
+        delayed.complete(bytes(1));
+
+        assertThat(link.awaitReply(PATIENCE)).isTrue();
+        assertThat(link.receive(PATIENCE)).isEqualTo(bytes(1).toByteArray());
+        assertThat(link.receive(PATIENCE)).isEqualTo(bytes(2).toByteArray());
+    }
 }

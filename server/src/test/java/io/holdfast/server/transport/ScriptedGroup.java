@@ -124,6 +124,7 @@ public final class ScriptedGroup {
                             follower,
                             group.hooks,
                             SocketRpc.roundsOf(server),
+                            to.delay,
                             to.link,
                             linkTo(to.control.address()));
                     return to.replicator;

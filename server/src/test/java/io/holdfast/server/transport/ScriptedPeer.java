@@ -46,6 +46,16 @@ public final class ScriptedPeer implements AutoCloseable {
 
     volatile PeerLink link;
 
+    /** Round trip that the leader assumes, however long the test takes to reply. */
+    volatile long networkNanos;
+
+    final NetworkDelay delay = new NetworkDelay(System::nanoTime) {
+        @Override
+        synchronized long nanos() {
+            return networkNanos;
+        }
+    };
+
     ScriptedPeer(String name) throws IOException {
         peer = RaftPeer.newBuilder()
                 .setId(name)
