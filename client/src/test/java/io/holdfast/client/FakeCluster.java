@@ -48,6 +48,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -82,6 +83,11 @@ public final class FakeCluster implements AutoCloseable {
     public final AtomicLong staleReadsToRefuse = new AtomicLong();
     /** Sequence numbers whose outcomes a client has requested again. */
     final List<Long> recalled = new CopyOnWriteArrayList<>();
+
+    /** Makes Welcome announce notices, so that the client tests its idle connection. */
+    volatile boolean announcesNotices;
+    /** Nonces of the keep-alives on separate streams. */
+    final Set<Long> noncesOnStreams = ConcurrentHashMap.newKeySet();
 
     private final Set<StreamObserver<KeepAliveAnswer>> keepAliveStreams = new LinkedHashSet<>();
     private long keepAlivesOnSessions;
@@ -751,6 +757,7 @@ public final class FakeCluster implements AutoCloseable {
                 keepAliveStreams.add(out);
             }
             keepAlivesOnStreams++;
+            noncesOnStreams.add(keepAlive.getNonce());
             if (!deafToKeepAlives && keepAliveStreams.contains(out)) {
                 out.onNext(KeepAliveAnswer.newBuilder()
                         .setNonce(keepAlive.getNonce())
@@ -837,6 +844,7 @@ public final class FakeCluster implements AutoCloseable {
                     .setWelcome(Welcome.newBuilder()
                             .setSession(session.key())
                             .setTtlMillis(ttlMillis)
+                            .setSendsNotices(announcesNotices)
                             .setGraceMillis(graceMillis)
                             .setMaxInFlight(maxInFlight)
                             .setMaxValueBytes(maxValueBytes)

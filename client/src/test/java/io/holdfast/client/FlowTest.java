@@ -9,6 +9,7 @@ import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,22 @@ class FlowTest {
                 assertThat(client.state()).isNotEqualTo(ConnectionState.LOST);
             }
             cluster.await(() -> cluster.keepAliveStreams() == 0);
+        }
+    }
+
+    @Test
+    void keepAlives_ofAnIdleClient_useBothConnectionsInTurn() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(1)) {
+            cluster.graceMillis = 400;
+            cluster.announcesNotices = true;
+            try (HoldfastClient client = cluster.client().connect()) {
+                Set<Long> own = cluster.noncesOnStreams;
+                cluster.await(() -> own.stream()
+                                .filter(nonce -> !own.contains(nonce + 1) && own.contains(nonce + 2))
+                                .count()
+                        >= 3);
+                assertThat(client.sessionId()).isEqualTo(1);
+            }
         }
     }
 

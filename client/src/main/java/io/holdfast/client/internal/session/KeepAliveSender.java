@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the keep-alives of a session to the leader. It uses a separate connection, because keep-alives would wait
  * behind the data on the connection of the session. It also sends them over the connection of the session while the
- * separate one does not answer, and to test that connection when it is idle.
+ * separate one does not answer, and to test that connection when it is idle. An idle client uses both in turn.
  *
  * <p>This class belongs to the session thread and is not thread-safe.
  */
@@ -30,6 +30,12 @@ final class KeepAliveSender {
     private boolean hasNotices;
     /** True if the next stream names the leader, because the session's address has led to another node. */
     private boolean triesRelay;
+
+    /** True if the last keep-alive has used the connection of the session. */
+    private boolean usedSession;
+
+    /** True if the last keep-alive has not used the separate connection, although that works. */
+    private boolean skippedOwn;
 
     private long lastSent;
     private @Nullable Connection leader;
@@ -101,9 +107,16 @@ final class KeepAliveSender {
             stream = null;
             reopenLater(current);
         }
-        if (now - lastSent >= timers.interval() * 3 / 4) {
+        if (now - lastSent >= timers.interval() * 3 / 4 || isTestLate(now)) {
             send();
         }
+    }
+
+    /** Returns whether a keep-alive that has used only the connection of the session must be repeated over both. */
+    private boolean isTestLate(long now) {
+        Connection to = leader;
+        Lease lease = to == null ? null : to.session().lease();
+        return skippedOwn && lease != null && lease.awaitsAnswer() && now - lastSent >= timers.interval() / 4;
     }
 
     private void send() {
@@ -119,10 +132,13 @@ final class KeepAliveSender {
         long nonce = lease.sending(lastSent);
         KeepAliveConnection own = stream;
         boolean isIdle = hasNotices && lastSent - to.progress().lastBytesAt() >= timers.interval();
-        if (own == null || !own.isProven() || own.isSilent(lastSent, timers.interval() / 2) || isIdle) {
+        boolean ownWorks = own != null && own.isProven() && !own.isSilent(lastSent, timers.interval() / 2);
+        skippedOwn = ownWorks && isIdle && !usedSession && timers.confirm() == 0;
+        usedSession = !ownWorks || isIdle;
+        if (usedSession) {
             to.session().keepAlive(nonce);
         }
-        if (own != null) {
+        if (own != null && !skippedOwn) {
             own.send(nonce, lastSent);
         }
     }

@@ -73,6 +73,11 @@ final class Lease {
         }
     }
 
+    /** Returns whether the last keep-alive has no answer yet. */
+    synchronized boolean awaitsAnswer() {
+        return !unanswered.isEmpty();
+    }
+
     /** Returns the number of answers that have arrived during a suspension. */
     long lateAnswers() {
         return lateAnswers;
