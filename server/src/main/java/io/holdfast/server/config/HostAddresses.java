@@ -83,7 +83,7 @@ public final class HostAddresses {
     }
 
     /** Returns whether the host is an IP address. */
-    static boolean isLiteral(String host) {
+    public static boolean isLiteral(String host) {
         return host.contains(":") || InetAddresses.isInetAddress(host);
     }
 

@@ -21,6 +21,7 @@ import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.raft.LastResult;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.PeerRoutes;
 import io.holdfast.server.tls.PortTls;
@@ -61,6 +62,7 @@ public final class PeerDiscovery implements AutoCloseable {
     private final Optional<PortTls> tls;
     private final PeerChannels channels;
     private final PeerNames names;
+    private final LastResult<List<RaftPeer>, Set<String>> otherHosts = new LastResult<>(this::hostsOf);
 
     /** Ids of foreign clusters that were logged last, by the name under which one of their nodes responds. */
     private final Map<String, String> foreignClusters = new ConcurrentHashMap<>();
@@ -113,14 +115,19 @@ public final class PeerDiscovery implements AutoCloseable {
 
     /** Keeps the addresses of the other nodes current. Housekeeping calls this method periodically. Never blocks. */
     public void followNames() {
+        names.follow(otherHosts.of(members.get()));
+    }
+
+    private Set<String> hostsOf(List<RaftPeer> peers) {
         Set<String> hosts = new HashSet<>();
         others().forEach((node, address) -> hosts.add(route(node, address).host()));
-        members.get().stream()
+        peers.stream()
                 .filter(peer -> !PeerIds.node(peer.getId()).equals(config.self().name()))
                 .forEach(peer -> hosts.add(
                         Endpoint.parse(new PeerRoutes(config).resolve(peer).getAddress())
                                 .host()));
-        names.follow(hosts);
+        hosts.removeIf(HostAddresses::isLiteral);
+        return hosts;
     }
 
     /** Returns the identities of all other nodes that respond. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ public final class DiskGuard {
     private final NodeConfig.Disk config;
     private final Path folder;
     private final FatalErrorHandler fatalErrors;
+    private volatile @Nullable FileStore volume;
     private volatile boolean low;
     private volatile boolean veryLow;
 
@@ -43,7 +45,11 @@ public final class DiskGuard {
     /** Returns the free bytes on the volume. */
     public long freeBytes() {
         try {
-            FileStore store = Files.getFileStore(folder);
+            FileStore store = volume;
+            if (store == null) { // the look-up parses the table of all mounts
+                store = Files.getFileStore(folder);
+                volume = store;
+            }
             return store.getUsableSpace();
         } catch (IOException e) {
             LOG.warn("free space unknown folder={} cause={}", folder, e.toString());

@@ -67,6 +67,12 @@ public final class LeaderProbe {
         @Nullable
         Silence silence();
 
+        /** Returns the milliseconds of {@link #silence} at a lower cost; any number if this node follows no leader. */
+        default long silentMillis() {
+            Silence silence = silence();
+            return silence == null ? 0 : silence.millis();
+        }
+
         /** Returns the last entry of this node's log; null if the node may not be elected. */
         @Nullable
         TermIndex lastEntry();
@@ -126,12 +132,12 @@ public final class LeaderProbe {
      * @return the milliseconds until the next call
      */
     long tick() {
-        Silence silence = follower.silence();
-        long untilMissed = missedMillis() - (silence == null ? 0 : silence.millis());
-        if (silence == null || untilMissed > 0) {
+        long untilMissed = missedMillis() - follower.silentMillis();
+        Silence silence = untilMissed > 0 ? null : follower.silence();
+        if (silence == null || silence.millis() < missedMillis()) {
             waiting = false;
             unanswered = false;
-            return untilMissed;
+            return untilMissed > 0 ? untilMissed : missedMillis();
         }
         TermIndex last = follower.lastEntry();
         if (last != null && isDead(silence) && silence.millis() >= patienceMillis(silence)) {

@@ -61,6 +61,11 @@ final class RaftFollower implements LeaderProbe.Follower {
                 raft.peers().size());
     }
 
+    @Override
+    public long silentMillis() {
+        return raft.info().isFollower() ? raft.leaderSilentMillis() : 0;
+    }
+
     private int rank(RaftPeer leader) {
         return (int) raft.peers().stream()
                 .filter(peer -> !peer.getId().equals(leader.getId()))

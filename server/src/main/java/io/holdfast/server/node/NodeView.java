@@ -10,6 +10,7 @@ import io.holdfast.server.admin.NodeInfo;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.housekeeping.DiskGuard;
 import io.holdfast.server.housekeeping.LeaderProbe;
+import io.holdfast.server.raft.LastResult;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.PeerSet;
 import io.holdfast.server.raft.RaftNode;
@@ -34,6 +35,8 @@ public final class NodeView implements NodeInfo {
     private final NodePolicy policy;
     private final RaftSlot raft;
     private final IntSupplier watches;
+    private final LastResult<List<RaftPeer>, List<Member>> members =
+            new LastResult<>(peers -> peers.stream().map(NodeView::member).toList());
     private volatile NodeState state = NodeState.FORMING;
 
     NodeView(
@@ -193,7 +196,7 @@ public final class NodeView implements NodeInfo {
     public List<Member> members() {
         List<RaftPeer> peers = raft.get().map(RaftNode::peers).orElse(List.of());
         if (!peers.isEmpty()) {
-            return peers.stream().map(NodeView::member).toList();
+            return members.of(peers);
         }
         return config.members().stream()
                 .map(member -> Member.newBuilder()

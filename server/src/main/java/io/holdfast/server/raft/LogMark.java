@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Comparators;
 import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.metrics.WaitTracker;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Locale;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -128,12 +128,16 @@ public final class LogMark implements AutoCloseable {
     }
 
     private static void write(FileChannel file, TermIndex entry) throws IOException {
-        String text = String.format(Locale.ROOT, "%20d %20d%n", entry.getTerm(), entry.getIndex());
+        String text = padded(entry.getTerm()) + " " + padded(entry.getIndex()) + System.lineSeparator();
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
         while (bytes.hasRemaining()) {
             file.write(bytes, bytes.position());
         }
         file.force(false);
+    }
+
+    private static String padded(long number) {
+        return Strings.padStart(Long.toString(number), 20, ' ');
     }
 
     /** Writes the mark once more, and stops. */

@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
@@ -53,6 +54,9 @@ public final class RaftNode implements AutoCloseable {
 
     private final AtomicLong calls = new AtomicLong();
     private final SnapshotWriter snapshots;
+    private final LastResult<RaftConfiguration, List<RaftPeer>> peers =
+            new LastResult<>(members -> List.copyOf(members.getCurrentPeers()));
+    private final LastResult<RaftConfiguration, PeerSet> peerSet = new LastResult<>(PeerSet::of);
 
     private RaftNode(
             RaftServer server, GroupFolder group, ReplicatedState state, NodeHooks hooks, LogMark mark, Stalls stalls)
@@ -122,9 +126,9 @@ public final class RaftNode implements AutoCloseable {
         return division.getInfo();
     }
 
-    /** Returns the current members. */
+    /** Returns the current members, as the same list until they change. */
     public List<RaftPeer> peers() {
-        return List.copyOf(division.getRaftConf().getCurrentPeers());
+        return peers.of(division.getRaftConf());
     }
 
     public boolean isMember() {
@@ -204,7 +208,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns the latest configuration of the group in this node's log. */
     public PeerSet peerSet() {
-        return PeerSet.of(division.getRaftConf());
+        return peerSet.of(division.getRaftConf());
     }
 
     /** Updates the state of the followers. Housekeeping calls this method periodically. */

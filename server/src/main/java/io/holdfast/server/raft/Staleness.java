@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
-import java.util.List;
+import io.holdfast.server.transport.SocketRpc;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -78,11 +77,8 @@ public final class Staleness {
         }
         // The leader confirms entries only after it has applied them, so its state is current until another leader
         // replaces it.
-        List<RaftPeerId> others = division.getRaftConf().getCurrentPeers().stream()
-                .map(RaftPeer::getId)
-                .filter(peer -> !peer.equals(division.getId()))
-                .toList();
-        OptionalLong at = reports.majorityAt(term, others, now);
+
+        OptionalLong at = reports.majorityAt(term, SocketRpc.otherVoters(division), now);
         return at.isPresent() ? new StalenessTracker.LeaderReport(term, at.getAsLong(), 0, at.getAsLong()) : null;
     }
 }

@@ -100,7 +100,11 @@ public final class Stalls {
 
     /** Returns the nanoseconds by which the oldest essential operation has exceeded its allowance. */
     public long blockedNanos() {
-        return ESSENTIAL.stream().mapToLong(this::overdueNanos).max().orElseThrow();
+        long longest = 0;
+        for (Part part : ESSENTIAL) {
+            longest = Math.max(longest, overdueNanos(part));
+        }
+        return longest;
     }
 
     /** Returns whether this node can still vote and store entries for another leader. */

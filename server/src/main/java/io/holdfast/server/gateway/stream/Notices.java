@@ -71,10 +71,13 @@ final class Notices {
 
     /** Reads the current facts, and sends them to the clients that wait for Welcome. */
     void tick(LeaderTerm term, long now) {
-        current = Notice.newBuilder()
+        Notice facts = Notice.newBuilder()
                 .addAllMembers(directory.members())
                 .setConfirmMillis(confirmations.recentMillis())
                 .build();
+        if (!facts.equals(current)) { // each keep-alive compares them, which is fast for the same object
+            current = facts;
+        }
         waiting.removeIf(listener -> listener.stream.session() != null);
         for (Listener listener : waiting) {
             if (listener.awaitsRound) {
