@@ -95,12 +95,18 @@ final class SessionLease {
         disconnectedAt = now;
     }
 
+    /** Returns the nanoseconds after which the end of the session must be proposed; negative if that is due. */
+    synchronized long nanosLeft(long graceNanos, long now) {
+        if (expired) {
+            return PROPOSE_AGAIN_NANOS - (now - proposedAt);
+        }
+        long left = ttlNanos + DRIFT_NANOS - (now - renewedAt);
+        return inGrace && claims == 0 ? Math.min(left, graceNanos - (now - disconnectedAt)) : left;
+    }
+
     /** Returns whether the end of the session must be proposed now, and notes that it is. */
     synchronized boolean markExpired(long graceNanos, long now) {
-        boolean isDue = expired
-                ? now - proposedAt > PROPOSE_AGAIN_NANOS
-                : now - renewedAt > ttlNanos + DRIFT_NANOS
-                        || (inGrace && claims == 0 && now - disconnectedAt > graceNanos);
+        boolean isDue = nanosLeft(graceNanos, now) < 0;
         if (isDue) {
             expired = true;
             proposedAt = now;

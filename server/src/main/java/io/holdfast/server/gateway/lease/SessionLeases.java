@@ -18,6 +18,14 @@ public final class SessionLeases {
     private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
     private final long graceNanos;
 
+    /** True if a lease may end earlier than the last scan has found. It is set after the change of the lease. */
+    private volatile boolean mustScan;
+
+    private long scannedAt;
+
+    /** Time after the last scan within which no lease ends. */
+    private long quietNanos;
+
     public SessionLeases(long graceNanos) {
         this.graceNanos = graceNanos;
     }
@@ -29,11 +37,13 @@ public final class SessionLeases {
     /** Adds a session that has no connection to this leader yet. Its client has the full time to live to connect. */
     public void restore(SessionId session, SessionRow row, long now) {
         leases.put(session, new SessionLease(row, now));
+        mustScan = true;
     }
 
     /** Notes that a new or resumed session has a connection. */
     public void attach(SessionId session, SessionRow row, long now) {
         leases.computeIfAbsent(session, id -> new SessionLease(row, now)).attach(now);
+        mustScan = true;
     }
 
     /** Returns the id of the session's user; 0 if it has none, or if there is no such session. */
@@ -69,6 +79,7 @@ public final class SessionLeases {
     /** Notes that a connection with a claim has ended. */
     public void releaseClaim(SessionId session, long now) {
         of(session).ifPresent(lease -> lease.releaseClaim(now));
+        mustScan = true;
     }
 
     /**
@@ -78,6 +89,7 @@ public final class SessionLeases {
      */
     public void detach(SessionId session, long now) {
         of(session).ifPresent(lease -> lease.detach(now));
+        mustScan = true;
     }
 
     /**
@@ -112,12 +124,19 @@ public final class SessionLeases {
      * Returns the sessions that have expired, and marks them: their end must be proposed now. A session is returned
      * again if its end is not committed in time.
      */
-    public List<SessionId> markExpired(long now) {
+    public synchronized List<SessionId> markExpired(long now) {
+        if (!mustScan && now - scannedAt <= quietNanos) {
+            return List.of();
+        }
+        mustScan = false;
+        scannedAt = now;
+        quietNanos = Long.MAX_VALUE;
         List<SessionId> expired = new ArrayList<>();
         leases.forEach((session, lease) -> {
             if (lease.markExpired(graceNanos, now)) {
                 expired.add(session);
             }
+            quietNanos = Math.min(quietNanos, lease.nanosLeft(graceNanos, now));
         });
         expired.sort(null);
         return expired;

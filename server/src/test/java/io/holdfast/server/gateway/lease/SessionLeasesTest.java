@@ -238,4 +238,22 @@ class SessionLeasesTest {
         assertThat(leases.claim(A, ByteString.copyFromUtf8("secret"), at(GRACE + 2)))
                 .isFalse();
     }
+
+    @Test
+    void leaseThatBeginsOrShrinksAfterACheck_endsInTime() {
+        assertThat(expiredAt(0)).isEmpty();
+        leases.restore(B, ROW, at(0));
+        assertThat(expiredAt(TTL + DRIFT + 1)).containsExactly(B);
+        leases.remove(B);
+
+        attach(A, 2 * TTL);
+        assertThat(expiredAt(2 * TTL)).isEmpty();
+        leases.detach(A, at(2 * TTL));
+        assertThat(expiredAt(2 * TTL + GRACE + 1)).containsExactly(A);
+        leases.remove(A);
+
+        assertThat(expiredAt(3 * TTL)).isEmpty();
+        attach(B, 3 * TTL);
+        assertThat(expiredAt(4 * TTL + DRIFT + 1)).containsExactly(B);
+    }
 }
