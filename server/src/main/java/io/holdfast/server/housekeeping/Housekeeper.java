@@ -3,6 +3,7 @@ package io.holdfast.server.housekeeping;
 
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.Gateway;
+import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.threads.NodeThreads;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the periodic tasks of a node. The fast ticks never wait for the disk or for other nodes. */
 public final class Housekeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeper.class);
+    private static final long FOLLOWER_TICK_MILLIS = 250;
     private static final long SLOW_TICK_MILLIS = 500;
     private static final long DISKS_MILLIS = 2_000;
 
@@ -57,7 +59,8 @@ public final class Housekeeper implements AutoCloseable {
         this.stallWatch = stallWatch;
         this.stalls = new Ticker("stalls-" + config.self().name(), stallWatch::tick);
         this.disks = NodeThreads.scheduler("disks-" + config.self().name());
-        gateway.streams().afterEachEntry(ticks::shortenPause);
+        gateway.streams().afterEachEntry(this::watchTimers);
+        gateway.streams().afterEachHello(ticks::shortenPause);
         ticks.start();
         probes.start();
         stalls.start();
@@ -71,11 +74,29 @@ public final class Housekeeper implements AutoCloseable {
     private long tick() {
         boolean isUrgent = leaderDuties.tick();
         isUrgent |= gateway.streams().answerWaitingClients();
-        raft.staleness().update();
-        return isUrgent ? Ticker.SHORT_MILLIS : LeaderDuties.IDLE_MILLIS;
+        boolean hasCaughtUp = raft.staleness().hasCaughtUp();
+        boolean follows = gateway.leaderTerm() == null;
+        if (follows || !hasCaughtUp) { // the state of a leader is never behind a report
+            raft.staleness().update();
+        }
+        if (isUrgent) {
+            return Ticker.SHORT_MILLIS;
+        }
+        // A new leader has no client to serve before the first Hello, which ends the pause.
+        return follows && hasCaughtUp ? FOLLOWER_TICK_MILLIS : LeaderDuties.IDLE_MILLIS;
+    }
+
+    private void watchTimers() {
+        if (leaderDuties.isTimerNear()) {
+            ticks.shortenPause();
+        }
     }
 
     private void slowTick() {
+        LeaderTerm serving = gateway.leaderTerm();
+        if (serving != null) {
+            gateway.log().batcher().adaptTo(serving.log().networkNanos());
+        }
         noteMembership.run();
         watchdog.check();
         raft.watchFollowers();

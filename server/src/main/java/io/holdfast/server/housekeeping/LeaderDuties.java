@@ -14,14 +14,13 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderDuties {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDuties.class);
-    /** Time between two ticks while no task is urgent. */
-    static final long IDLE_MILLIS = 50;
+    /** Time between two ticks while no task is urgent, and between two entries only for acknowledgements. */
+    static final long IDLE_MILLIS = 40;
 
     private static final long IDLE_NANOS = IDLE_MILLIS * 1_000_000;
 
     private static final long IDLE_PULSE_NANOS = 1_000_000_000;
-    /** Minimum time between two batches that only keep-alives cause. */
-    private static final long KEEP_ALIVE_NANOS = 40_000_000;
+
     /** Time between two ticks after which the leader assumes that its process was paused. */
     private static final long PAUSED_NANOS = 1_000_000_000;
 
@@ -29,8 +28,6 @@ final class LeaderDuties {
     private long lastTick = System.nanoTime();
     private long lastFlush = System.nanoTime();
     private long lastPulse = System.nanoTime();
-    private long lastCommand = System.nanoTime();
-    private long revision;
 
     LeaderDuties(Gateway gateway) {
         this.gateway = gateway;
@@ -51,19 +48,16 @@ final class LeaderDuties {
         }
         expire(serving, now);
         pulse(serving, now);
-        gateway.log().confirmations().tick(serving);
+        gateway.log().confirmations().tick(serving, gateway.log().batcher());
         gateway.streams().sendNotices(serving, now);
-        return gateway.streams().resumeReading() || isBusy(serving, now);
+        return gateway.streams().resumeReading() || isTimerNear();
     }
 
-    /** Returns whether a timer is due soon, or clients may still acknowledge the outcomes of recent commands. */
-    private boolean isBusy(LeaderTerm serving, long now) {
-        if (serving.kernel().revision() != revision) {
-            revision = serving.kernel().revision();
-            lastCommand = now;
-        }
-        return now - lastCommand < IDLE_NANOS
-                || serving.kernel().earliestTimer() <= serving.clock().now() + IDLE_NANOS;
+    /** Returns whether this node leads, and a timer is due before the next idle tick. Safe for any thread. */
+    boolean isTimerNear() {
+        LeaderTerm serving = gateway.leaderTerm();
+        return serving != null
+                && serving.kernel().earliestTimer() <= serving.clock().now() + IDLE_NANOS;
     }
 
     private void expire(LeaderTerm serving, long now) {
@@ -82,7 +76,7 @@ final class LeaderDuties {
         if (isTimerDue || isLogIdle) {
             lastPulse = now;
             gateway.log().batcher().pulse();
-        } else if (gateway.log().batcher().isWaiting() && now - lastFlush > KEEP_ALIVE_NANOS) {
+        } else if (gateway.log().batcher().hasRequests() && now - lastFlush >= IDLE_NANOS) {
             lastFlush = now;
             gateway.log().batcher().flush();
         }

@@ -82,6 +82,11 @@ final class RatisLog implements ReplicatedLog {
         return SocketRpc.roundsOf(division).beginForLeases(term, division.getId(), voters(members), leads(members));
     }
 
+    @Override
+    public long networkNanos() {
+        return SocketRpc.networkNanos(division);
+    }
+
     private static List<RaftPeerId> voters(RaftConfiguration members) {
         return members.getCurrentPeers().stream().map(RaftPeer::getId).toList();
     }

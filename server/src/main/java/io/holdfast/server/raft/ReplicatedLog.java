@@ -29,4 +29,9 @@ public interface ReplicatedLog {
     default CompletableFuture<Void> confirmTerm() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this log confirms only batches"));
     }
+
+    /** Returns the nanoseconds of a round trip to the nearest majority, without disks; 0 on a fast network. */
+    default long networkNanos() {
+        return 0;
+    }
 }

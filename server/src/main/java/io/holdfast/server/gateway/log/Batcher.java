@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,12 @@ public final class Batcher implements AutoCloseable {
      * entry costs the cluster far more than a command in it, so more and smaller entries lower the throughput.
      */
     private static final int MAX_IN_FLIGHT_UNTIL_FULL = 2;
+
+    /** Number of further entries in each round trip of a slow network, where entries in flight mostly wait. */
+    private static final int ENTRIES_PER_ROUND_TRIP = 6;
+
+    /** Number of small entries that have the bytes of a full one. Twice as many entries may be in flight if small. */
+    private static final int SMALL_PER_FULL = 16;
 
     private final Leadership leadership;
     private final BatchMetrics metrics;
@@ -58,6 +65,11 @@ public final class Batcher implements AutoCloseable {
     /** True while a batch without an entry is in flight. */
     private boolean confirming;
 
+    /** Time between such further entries; 0 on a fast network. */
+    private long spacingNanos;
+
+    private long appendedAt;
+    private boolean awaitsSpacing;
     private int inFlight;
     private boolean closed;
 
@@ -120,6 +132,13 @@ public final class Batcher implements AutoCloseable {
         wake();
     }
 
+    /** Adapts the entries in flight to the current value of {@link ReplicatedLog#networkNanos}. */
+    public synchronized void adaptTo(long networkNanos) {
+        spacingNanos = networkNanos / ENTRIES_PER_ROUND_TRIP;
+        awaitsSpacing = false;
+        signal();
+    }
+
     /** Appends an entry, even an empty one. */
     public synchronized void pulse() {
         entryDue = true;
@@ -161,6 +180,11 @@ public final class Batcher implements AutoCloseable {
         return queue.bytes(session);
     }
 
+    /** Returns whether any requests are in no entry yet. */
+    public synchronized boolean hasRequests() {
+        return !queue.isEmpty();
+    }
+
     /** Returns whether the session has requests that are in no entry yet. */
     synchronized boolean hasRequests(SessionId session) {
         return queue.contains(session);
@@ -184,7 +208,11 @@ public final class Batcher implements AutoCloseable {
 
     private void wake() {
         due = true;
-        if (mayAppend()) {
+        signal();
+    }
+
+    private void signal() {
+        if (due && (mayAppend() || (!awaitsSpacing && mayAppendSpaced()))) {
             notifyAll();
         }
     }
@@ -197,8 +225,19 @@ public final class Batcher implements AutoCloseable {
         if (confirming || !needsEntry()) {
             return inFlight == 0;
         }
-        boolean isFull = overflowed || queue.bytes() >= maxBytes || queue.size() >= BatchRoom.MAX_REQUESTS;
-        return inFlight < maxInFlight && (isFull || inFlight < MAX_IN_FLIGHT_UNTIL_FULL);
+        return inFlight < maxInFlight && (inFlight < MAX_IN_FLIGHT_UNTIL_FULL || isFull());
+    }
+
+    private boolean isFull() {
+        return overflowed || queue.bytes() >= maxBytes || queue.size() >= BatchRoom.MAX_REQUESTS;
+    }
+
+    /** Returns whether a slow network has room for an entry, when the spacing after the last one has passed. */
+    private boolean mayAppendSpaced() {
+        if (spacingNanos == 0 || confirming || held || queuedForEntry == 0 || isFull()) {
+            return false;
+        }
+        return inFlight < (queue.bytes() <= maxBytes / SMALL_PER_FULL ? 2 * maxInFlight : maxInFlight);
     }
 
     private void run(Function<LeaderTerm, Batch> batches) {
@@ -240,9 +279,7 @@ public final class Batcher implements AutoCloseable {
         synchronized (this) {
             inFlight--;
             confirming = false;
-            if (due && mayAppend()) {
-                notifyAll();
-            }
+            signal();
         }
         entry.shares().forEach(WindowShare::release);
     }
@@ -263,6 +300,7 @@ public final class Batcher implements AutoCloseable {
         overflowed = !queue.isEmpty() && !held;
         due = overflowed;
         inFlight++;
+        appendedAt = System.nanoTime();
         return new Filled(term.log(), batch, shares, !confirming);
     }
 
@@ -295,14 +333,19 @@ public final class Batcher implements AutoCloseable {
      */
     private @Nullable LeaderTerm awaitTurn() throws InterruptedException {
         while (!closed) {
-            if (due && mayAppend()) {
+            awaitsSpacing = due && mayAppendSpaced();
+            long left = awaitsSpacing ? spacingNanos - (System.nanoTime() - appendedAt) : Long.MAX_VALUE;
+            if (left <= 0 || (due && mayAppend())) {
                 LeaderTerm term = leadership.current();
                 if (term != null) {
                     return term;
                 }
                 clear();
+            } else if (awaitsSpacing) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            } else {
+                wait();
             }
-            wait();
         }
         return null;
     }

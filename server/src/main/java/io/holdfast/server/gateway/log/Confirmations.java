@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Confirms for keep-alives that this node still leads. The next batch does that at no cost. If it is late, for example
- * on slow disks, a round does it, which needs no disk. So leases do not depend on the time of a write.
+ * Confirms for keep-alives that this node still leads. The next batch does that at no cost. If none is in sight, or if
+ * it is late, a round does it, which needs no disk and delays no command. So slow writes shorten no lease.
  *
  * <p>One thread calls {@link #tick}. The other methods are safe for any thread.
  */
@@ -100,13 +100,25 @@ public final class Confirmations {
 
     /** Begins a round if a keep-alive is overdue, and no round is in progress. */
     public void tick(LeaderTerm term) {
+        tick(term, OVERDUE_NANOS);
+    }
+
+    /** Begins a round at once if the batcher is idle. Requests a batch if rounds fail, as while the voters change. */
+    public void tick(LeaderTerm term, Batcher batcher) {
+        tick(term, batcher.isIdle() ? 0 : OVERDUE_NANOS);
+        if (round.isCompletedExceptionally() && batcher.isWaiting()) {
+            batcher.flush();
+        }
+    }
+
+    private void tick(LeaderTerm term, long patienceNanos) {
         long longest = longestNanos.getAndSet(-1);
         if (longest >= 0) {
             recentNanos = (3 * recentNanos + longest) / 4; // a single pause must not delay the next failover for long
         }
         waiting.removeIf(each -> each.retire() || each.term.term() != term.term());
         Waiting first = waiting.peek();
-        if (first != null && round.isDone() && nanoTime.getAsLong() - first.since >= OVERDUE_NANOS) {
+        if (first != null && round.isDone() && nanoTime.getAsLong() - first.since >= patienceNanos) {
             // The list comes first, because a round confirms only the keep-alives that arrived before it began.
             List<Waiting> earlier = waiting.stream()
                     .filter(each -> each.term.term() == term.term())

@@ -49,6 +49,8 @@ final class SessionHandshake {
     /** Clients that wait for a new session until their lost session has ended, by the lost session. */
     private final ConcurrentHashMap<SessionId, Successor> successors = new ConcurrentHashMap<>();
 
+    private volatile Runnable afterHello = () -> {};
+
     /** Stream whose session is opened when the lost one has ended. */
     private record Successor(SessionStream stream, Hello hello) {}
 
@@ -80,6 +82,11 @@ final class SessionHandshake {
         } else if (!answer(stream, hello)) {
             waiting.add(stream, hello, System.nanoTime());
         }
+        afterHello.run();
+    }
+
+    void afterEachHello(Runnable action) {
+        afterHello = action;
     }
 
     /** Answers the clients that wait for the end of an election. Returns whether any still wait. */

@@ -40,6 +40,11 @@ public final class StreamUpkeep {
         context.delivery.afterEachEntry(action);
     }
 
+    /** Sets an action that runs after each Hello, also on a node that does not lead. It must not block. */
+    public void afterEachHello(Runnable action) {
+        context.handshake.afterEachHello(action);
+    }
+
     /**
      * Reads paused streams that have room again, and ends slow and stalled streams. Returns whether any are still
      * paused.

@@ -398,4 +398,23 @@ class BatcherTest {
             thread.join();
         }
     }
+
+    @Test
+    void slowNetwork_getsTwiceAsManySmallEntries_eachAfterTheSpacing() throws InterruptedException {
+        batcher.adaptTo(TimeUnit.DAYS.toNanos(1));
+        fillFlights();
+        batcher.add(work(1, 1));
+        requireNoBatch();
+
+        batcher.adaptTo(TimeUnit.MILLISECONDS.toNanos(60));
+        assertThat(nextBatch()).containsExactly(1);
+        batcher.add(work(2, 1));
+        assertThat(nextBatch()).containsExactly(2);
+        batcher.add(work(3, 1));
+        requireNoBatch();
+
+        batcher.add(work(4, MAX_BYTES / 2));
+        apply();
+        requireNoBatch();
+    }
 }

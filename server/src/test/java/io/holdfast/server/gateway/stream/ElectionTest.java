@@ -87,4 +87,14 @@ class ElectionTest {
         queue.answer(HelloQueue.MAX_WAIT_NANOS, (waiting, hello) -> false, referred::add);
         assertThat(referred).containsExactly(stream);
     }
+
+    @Test
+    void housekeeping_isWoken_whenTheHelloWaits() {
+        List<Boolean> waits = new ArrayList<>();
+        node.gateway
+                .streams()
+                .afterEachHello(() -> waits.add(node.gateway.streams().answerWaitingClients()));
+        hello();
+        assertThat(waits).containsExactly(true);
+    }
 }

@@ -266,4 +266,19 @@ class KeepAliveReceiverTest {
                 .singleElement()
                 .satisfies(answer -> assertThat(answer.getNonce()).isEqualTo(2));
     }
+
+    @Test
+    void idleLeader_answersAfterARoundAtTheNextTick_orAfterABatchIfTheRoundFails() throws InterruptedException {
+        StreamObserver<SessionKeepAlive> own = gateway.service().keepAlive(answers);
+        own.onNext(keepAlive(1));
+        gateway.log().confirmations().tick(termWithRounds(), gateway.log().batcher());
+        assertThat(answers.frames).hasSize(1);
+        assertThat(gateway.log().batcher().isIdle()).isTrue();
+
+        own.onNext(keepAlive(2));
+        gateway.log().confirmations().tick(gateway.leaderTerm(), gateway.log().batcher());
+        assertThat(answers.frames).hasSize(1);
+        appended.poll(10, TimeUnit.SECONDS).run();
+        assertThat(answers.frames).hasSize(2);
+    }
 }
