@@ -5,6 +5,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DictCommand;
+import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.QueueCommand;
+import io.holdfast.protocol.v1.Value;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +17,8 @@ import java.util.concurrent.ConcurrentMap;
 
 /**
  * Finds fields that this version does not support. Each command is searched, so the search reads only fields with
- * messages: {@link Message#getAllFields()} would build a map of all fields for each message.
+ * messages: {@link Message#getAllFields()} would build a map of all fields for each message. The most frequent
+ * commands need no reflection, which is slow on a node that has just started.
  *
  * <p>Safe for any thread.
  */
@@ -23,8 +29,59 @@ public final class UnknownFields {
 
     /** Returns whether the message, or a message in it, has a field that this version does not support. */
     public static boolean areIn(Message message) {
-        return !message.getUnknownFields().asMap().isEmpty()
-                || fields(message.getDescriptorForType()).anyHolds(message);
+        if (hasOwn(message)) {
+            return true;
+        }
+        if (message instanceof Value value) {
+            return switch (value.getKindCase()) {
+                case BOOLEAN, INTEGER, REAL, BIG_INTEGER, TEXT, BINARY, KIND_NOT_SET -> false;
+                case NULL, LIST, MAP, REFERENCE, OPAQUE -> areBelow(value);
+            };
+        }
+        return (message instanceof Command command && command.getGuardsCount() == 0)
+                ? areInOperation(command)
+                : areBelow(message);
+    }
+
+    private static boolean areInOperation(Command command) {
+        if (command.hasLock()) {
+            LockCommand lock = command.getLock();
+            return hasOwn(lock)
+                    || (lock.hasAcquire()
+                            ? hasOwn(lock.getAcquire())
+                            : lock.hasRelease() ? hasOwn(lock.getRelease()) : areBelow(lock));
+        }
+        DictCommand dict = command.getDict();
+        if (dict.hasPut() && !dict.hasBinding()) {
+            return hasOwn(dict)
+                    || hasOwn(dict.getPut())
+                    || areIn(dict.getPut().getKey())
+                    || areIn(dict.getPut().getValue());
+        }
+        QueueCommand queue = command.getQueue();
+        if (queue.hasPut()) {
+            return hasOwn(queue)
+                    || hasOwn(queue.getPut())
+                    || areInAny(queue.getPut().getValuesList());
+        }
+        return queue.hasGet() ? hasOwn(queue) || hasOwn(queue.getGet()) : areBelow(command);
+    }
+
+    private static boolean areInAny(List<?> messages) {
+        for (Object message : messages) {
+            if (areIn((Message) Objects.requireNonNull(message))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasOwn(Message message) {
+        return !message.getUnknownFields().isEmpty();
+    }
+
+    private static boolean areBelow(Message message) {
+        return fields(message.getDescriptorForType()).anyHolds(message);
     }
 
     private static MessageFields fields(Descriptor type) {
@@ -68,10 +125,8 @@ public final class UnknownFields {
                 }
             }
             for (FieldDescriptor field : repeated) {
-                for (int i = 0; i < message.getRepeatedFieldCount(field); i++) {
-                    if (areIn((Message) message.getRepeatedField(field, i))) {
-                        return true;
-                    }
+                if (areInAny((List<?>) message.getField(field))) {
+                    return true;
                 }
             }
             return false;

@@ -3,6 +3,8 @@ package io.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Guard;
@@ -13,6 +15,7 @@ import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.Value;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class UnknownFieldsTest {
@@ -51,6 +54,38 @@ class UnknownFieldsTest {
                         .addGuards(Guard.newBuilder().setUnknownFields(UNKNOWN))
                         .build()))
                 .isTrue();
+    }
+
+    /** Fails if a message that is searched without reflection gets a field that the search lacks. */
+    @Test
+    void fieldOfAnyMessage_isFound_besideAnyOperation() {
+        plantBelow(Command.getDefaultInstance(), message -> message, 4);
+    }
+
+    private static void plantBelow(Message empty, UnaryOperator<Message> toCommand, int depth) {
+        Message planted =
+                toCommand.apply(empty.toBuilder().setUnknownFields(UNKNOWN).build());
+        assertThat(UnknownFields.areIn(planted)).as(planted::toString).isTrue();
+        assertThat(UnknownFields.areIn(toCommand.apply(empty))).isFalse();
+        List<FieldDescriptor> fields = empty.getDescriptorForType().getFields().stream()
+                .filter(field -> depth > 0 && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                .toList();
+        for (FieldDescriptor field : fields) {
+            for (FieldDescriptor beside : field.getRealContainingOneof() == null ? fields : List.of(field)) {
+                Message parent = with(empty, beside, child(empty, beside));
+                plantBelow(child(empty, field), child -> toCommand.apply(with(parent, field, child)), depth - 1);
+            }
+        }
+    }
+
+    private static Message child(Message parent, FieldDescriptor field) {
+        return parent.toBuilder().newBuilderForField(field).build();
+    }
+
+    private static Message with(Message parent, FieldDescriptor field, Message child) {
+        return parent.toBuilder()
+                .setField(field, field.isRepeated() ? List.of(child) : child)
+                .build();
     }
 
     /** Returns a command that puts a known value and that value into a queue. */
