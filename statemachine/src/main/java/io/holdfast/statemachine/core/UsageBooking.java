@@ -116,6 +116,18 @@ final class UsageBooking {
         });
     }
 
+    /** Returns whether a change needs to be booked. Most outcomes, waits and overwrites of equal size do not. */
+    static boolean hasEffect(Replacement change) {
+        return change.table() == Tables.OBJECTS
+                || growth(change) != 0
+                || replacesPart(change, UsageRules.CONTENTS)
+                || replacesPart(change, UsageRules.DELIVERIES);
+    }
+
+    private static boolean replacesPart(Replacement change, int part) {
+        return UsageRules.numberOf(change.before(), part) != UsageRules.numberOf(change.after(), part);
+    }
+
     /** Returns the bytes by which a change raises the usage; negative if it lowers it. */
     static long growth(Replacement change) {
         return UsageRules.bytes(change.key(), change.after()) - UsageRules.bytes(change.key(), change.before());

@@ -68,6 +68,9 @@ public final class UsageLedger {
 
     /** Books the changes so far, and makes them permanent. The caller is between two steps, and has no savepoint. */
     void settle() {
+        if (context.rows().mark() == 0) {
+            return;
+        }
         List<Replacement> changes = changes();
         if (!changes.isEmpty()) {
             context.attempt("book usage", () -> book(changes, () -> Quotas.ANONYMOUS));
@@ -88,6 +91,7 @@ public final class UsageLedger {
         }
         List<Replacement> changes = changes();
         if (changes.isEmpty()) {
+            context.rows().keep();
             return outcome;
         }
         CommandOutcome.Refused refusal = diskRefusal(item.getLowDisk(), changes);
@@ -115,12 +119,8 @@ public final class UsageLedger {
         return command.hasQueue() && !command.getQueue().hasPut();
     }
 
-    /** Returns the changes that may affect the usage. The outcomes and waits of most commands do not. */
     private List<Replacement> changes() {
-        List<Replacement> changes = context.rows().replacements();
-        changes.removeIf(change -> (change.table() == Tables.REPLIES || change.table() == Tables.WAITERS)
-                && UsageBooking.growth(change) == 0);
-        return changes;
+        return context.rows().replacements(UsageBooking::hasEffect);
     }
 
     private static CommandOutcome.@Nullable Refused diskRefusal(String lowDisk, List<Replacement> changes) {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
+import com.google.protobuf.MessageLite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,23 +16,39 @@ import org.jspecify.annotations.Nullable;
  * Store that collects the changes of many writes, and passes only their net effect to another store. Most changes have
  * no lasting effect: the next command replaces the row of a counter, and removes the outcome of the previous command.
  *
- * <p>The other store always has the state after some write. Scans, snapshots and checkpoints pass the changes on first.
- * So the buffer never changes a result. After a failure of the other store, each further write fails.
+ * <p>Scans, snapshots and checkpoints pass the changes on first. So the buffer never changes a result, and each
+ * snapshot or checkpoint has the state after some write. At other times the other store may lack new items of queues,
+ * which stay here longer. After a failure of the other store, each further write fails.
  */
 public final class BufferedStore implements Store {
     /** Number of rows at which the buffer is written. RocksDB takes a few milliseconds for them. */
     static final int MAX_ROWS = 4_096;
 
-    /** Bytes of keys and values at which the buffer is written. */
-    static final long MAX_BYTES = 1L << 20;
+    /** Heap size of keys and values at which the buffer is written. */
+    static final long MAX_BYTES = 4L << 20;
+
+    /** Maximum heap size of {@link #items}: about 29,000 items of 100 bytes. */
+    static final long MAX_ITEM_BYTES = 8L << 20;
+
+    private static final int ITEM_OVERHEAD_BYTES = 100;
+    private static final int ITEMS = Tables.QUEUE_ITEMS.prefix();
 
     private final Store store;
 
-    /** First bytes of the keys in the buffer. Each table has its own first byte. */
-    private final BitSet tables = new BitSet();
+    /** Number of buffered changes for each first byte of a key. Each table has its own first byte. */
+    private final int[] counts = new int[256];
 
     private Map<Key, Change> buffer = new LinkedHashMap<>();
     private long bytes;
+
+    /** Small new items of queues, the oldest first, which consumers may still remove. The buffer has no such key. */
+    private final Map<Key, Change> items = new LinkedHashMap<>();
+
+    private long itemBytes;
+
+    /** Number of running checkpoints. They may copy the other store after any write. */
+    private int checkpoints;
+
     private @Nullable StoreException failure;
 
     /** Creates a buffer that owns the store, and closes it. */
@@ -41,12 +58,19 @@ public final class BufferedStore implements Store {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        Change change = buffered(key);
+        Change change = buffered(Key.ofBytes(key));
         return change == null ? store.get(key) : change.value();
     }
 
-    private synchronized @Nullable Change buffered(byte[] key) {
-        return buffer.get(Key.ofBytes(key));
+    @Override
+    public @Nullable MessageLite decoded(Key key) {
+        Change change = buffered(key);
+        return change == null ? null : change.row;
+    }
+
+    private synchronized @Nullable Change buffered(Key key) {
+        Change item = key.table() == ITEMS ? items.get(key) : null;
+        return item != null ? item : buffer.get(key);
     }
 
     @Override
@@ -62,9 +86,14 @@ public final class BufferedStore implements Store {
     }
 
     private synchronized void flushIfChanged(byte[] from, byte[] to) {
-        int changed = tables.nextSetBit(table(from));
-        if (changed >= 0 && Arrays.compareUnsigned(new byte[] {(byte) changed}, to) < 0) {
-            flush();
+        int last = to.length > 1 ? table(to) : table(to) - 1;
+        for (int table = table(from); table <= last; table++) {
+            if (table == ITEMS) {
+                limitItems(0);
+            }
+            if (counts[table] > 0) {
+                flush();
+            }
         }
     }
 
@@ -77,55 +106,99 @@ public final class BufferedStore implements Store {
         if (failure != null) { // the failure may have happened on another thread
             throw new StoreException("an earlier write has failed: " + failure.getMessage(), failure);
         }
-        changes.forEach(this::add);
+        for (Change change : changes) {
+            if (change.key.table() == ITEMS) {
+                addItem(change);
+            } else {
+                add(change);
+            }
+        }
+        limitItems(MAX_ITEM_BYTES);
         if (buffer.size() >= MAX_ROWS || bytes >= MAX_BYTES) {
             flush();
         }
     }
 
-    private void add(Change change) {
-        Key key = Key.ofBytes(change.key());
-        Change before = buffer.put(key, change);
-        boolean isNew = before == null ? change.isNew() : before.isNew();
-        bytes += bytes(change) - (before == null ? 0 : bytes(before));
-        tables.set(table(change.key()));
-        if (isNew && change.value() == null) { // the other store never needs to receive this row
-            buffer.remove(key);
-            bytes -= bytes(change);
-        } else if (isNew != change.isNew()) {
-            buffer.put(key, new Change(change.key(), change.value(), isNew));
+    private void addItem(Change change) {
+        if (change.isNew() && change.row != null && !buffer.containsKey(change.key)) {
+            items.put(change.key, change);
+            itemBytes += ITEM_OVERHEAD_BYTES + change.weight();
+            return;
+        }
+        Change before = items.remove(change.key);
+        itemBytes -= before == null ? 0 : ITEM_OVERHEAD_BYTES + before.weight();
+        add(before == null ? change : change.after(before));
+    }
+
+    /** Moves the oldest items to the buffer. */
+    private void limitItems(long maxBytes) {
+        while (itemBytes > maxBytes) {
+            Change oldest = items.values().iterator().next();
+            items.remove(oldest.key);
+            itemBytes -= ITEM_OVERHEAD_BYTES + oldest.weight();
+            add(oldest);
         }
     }
 
-    private static long bytes(Change change) {
-        byte[] value = change.value();
-        return change.key().length + (value == null ? 0L : value.length);
+    private void add(Change change) {
+        Key key = change.key;
+        boolean isRemoval = change.isRemoval();
+        Change before = isRemoval ? buffer.remove(key) : buffer.put(key, change);
+        if (before != null) {
+            bytes -= before.weight();
+            counts[key.table()]--;
+        }
+        boolean isNew = (before == null ? change : before).isNew();
+        if (isNew && isRemoval) {
+            return; // the other store never needs to receive this row
+        }
+        if (isRemoval || isNew != change.isNew()) {
+            buffer.put(key, before == null ? change : change.after(before));
+        }
+        bytes += change.weight();
+        counts[key.table()]++;
     }
 
     private synchronized void flush() {
+        if (checkpoints > 0) {
+            limitItems(0);
+        }
         if (!buffer.isEmpty()) {
+            List<Change> changes = new ArrayList<>(buffer.values());
+
+            changes.sort(Comparator.comparing(change -> change.key)); // RocksDB inserts ascending keys faster
             try {
-                store.write(new ArrayList<>(buffer.values()));
+                store.write(changes);
             } catch (StoreException e) {
                 failure = e;
                 throw e;
             }
             buffer = new LinkedHashMap<>(); // clear() would take time for the whole capacity
         }
-        tables.clear();
+        Arrays.fill(counts, 0);
         bytes = 0;
     }
 
     @Override
-    public StoreReader snapshot() {
+    public synchronized StoreReader snapshot() {
+        limitItems(0);
         flush();
         return store.snapshot();
     }
 
     @Override
     public void checkpoint(Path folder) {
-        flush();
-        store.checkpoint(folder);
+        countCheckpoints(+1);
+        try {
+            flush();
+            store.checkpoint(folder);
+        } finally {
+            countCheckpoints(-1);
+        }
+    }
+
+    private synchronized void countCheckpoints(int change) {
+        checkpoints += change;
     }
 
     @Override

@@ -27,7 +27,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Store in RocksDB, without a write-ahead log. All tables share one column family. So every flush of RocksDB writes a
- * state between two log entries, and a checkpoint is one flush and a few hard links.
+ * state between two writes, and a checkpoint is one flush and a few hard links.
  */
 public final class RocksStore implements Store {
     private static final long MEMTABLE_BYTES = 32L << 20;
@@ -36,6 +36,10 @@ public final class RocksStore implements Store {
      * full. With its default of two, a burst of large values stopped a node for more than a second.
      */
     private static final int MEMTABLES = 4;
+
+    /** Share of a memtable for its Bloom filter, which saves the search for a row that is not in it. */
+    private static final double MEMTABLE_FILTER_SHARE = 0.02;
+
     /**
      * Number of bytes after which RocksDB begins to write a new file to the disk. Each commit of the Raft log waits for
      * an fsync, which would otherwise wait for whole files of the store.
@@ -92,6 +96,8 @@ public final class RocksStore implements Store {
                 .setParanoidChecks(true)
                 .setWriteBufferSize(MEMTABLE_BYTES)
                 .setMaxWriteBufferNumber(MEMTABLES)
+                .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
+                .setMemtableWholeKeyFiltering(true)
                 .setBytesPerSync(SYNC_BYTES)
                 .setEnableBlobFiles(true)
                 .setMinBlobSize(BLOB_BYTES)
@@ -194,8 +200,7 @@ public final class RocksStore implements Store {
     private static int reservedBytes(List<Change> changes) {
         long bytes = BATCH_OVERHEAD_BYTES;
         for (Change change : changes) {
-            byte[] value = change.value();
-            bytes += BATCH_OVERHEAD_BYTES + change.key().length + (value == null ? 0L : value.length);
+            bytes += BATCH_OVERHEAD_BYTES + change.bytes();
         }
         return (int) Math.min(bytes, Integer.MAX_VALUE);
     }

@@ -41,14 +41,14 @@ final class RowCache {
     /**
      * Adds a row, or replaces it.
      *
-     * @param rowWeight approximate number of bytes that the row takes on the heap
+     * @param rowWeight approximate number of bytes that the row and its key take on the heap
      */
     void put(Key key, MessageLite row, long rowWeight) {
         if (rowWeight > maxWeight / MAX_SHARE) {
             remove(key);
             return;
         }
-        Entry entry = new Entry(row, OVERHEAD_BYTES + key.bytes().length + rowWeight);
+        Entry entry = new Entry(row, OVERHEAD_BYTES + rowWeight);
         forget(rows.put(key, entry));
         weight += entry.weight();
         while (weight > maxWeight || rows.size() > MAX_ROWS) {

@@ -4,9 +4,12 @@ package io.holdfast.statemachine.store;
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,8 @@ public final class Rows implements View {
     private final RowCache cache;
     private final Changes changes = new Changes();
     private final List<Undo> undo = new ArrayList<>();
+    private final List<Replacement> replacements = new ArrayList<>();
+    private final OrderGaps gaps = new OrderGaps();
     private int version = ClusterVersions.FIRST;
     private boolean isOfFirstRelease;
     private long work;
@@ -48,10 +53,7 @@ public final class Rows implements View {
     /** Tables whose rows bypass the cache, by their numbers. */
     private final boolean[] uncached = new boolean[256];
 
-    private record Undo(
-            Key key,
-            Changes.@Nullable Change before,
-            @Nullable Replacement replacement) {}
+    private record Undo(Key key, Store.@Nullable Change before, boolean isWatched) {}
 
     /**
      * Change of a row of a watched table.
@@ -76,17 +78,17 @@ public final class Rows implements View {
     }
 
     /**
-     * Copies the current rows, including the changes since the last commit. This call only copies two arrays. Any
+     * Copies the current rows, including the changes since the last commit. This call only copies an array. Any
      * thread may then create views with the supplier.
      *
      * @param snapshot a snapshot of the store that was taken since the last commit
      */
     public Supplier<View> copy(StoreReader snapshot) {
-        Consumer<Changes> uncommitted = changes.copy();
+        List<Store.Change> uncommitted = Arrays.asList(changes.toArray());
         return () -> {
             Rows copy = new Rows(snapshot, unused -> {}, 0);
             copy.setVersion(ClusterVersions.LATEST);
-            uncommitted.accept(copy.changes);
+            uncommitted.forEach(copy.changes::put);
             return copy;
         };
     }
@@ -165,8 +167,8 @@ public final class Rows implements View {
      */
     public boolean hasNew(Key key) {
         work++;
-        Changes.Change change = changes.get(key);
-        return change != null && change.row() != null;
+        Store.Change change = changes.get(key);
+        return change != null && change.row != null;
     }
 
     private <R extends MessageLite> @Nullable R counted(Table<R> table, @Nullable R row) {
@@ -181,12 +183,13 @@ public final class Rows implements View {
     }
 
     private <R extends MessageLite> @Nullable R find(Table<R> table, Key key, boolean isKept) {
-        Changes.Change change = changes.get(key);
+        Store.Change change = changes.get(key);
         if (change != null) {
-            MessageLite row = change.row();
+            MessageLite row = change.row;
             return row == null ? null : cast(row);
         }
         MessageLite cached = cache.get(key);
+        cached = cached != null ? cached : store.decoded(key);
         if (cached != null) {
             return cast(cached);
         }
@@ -196,7 +199,7 @@ public final class Rows implements View {
         }
         R row = table.parse(bytes);
         if (isKept && !uncached[key.table()]) {
-            cache.put(key, row, RowWeight.of(row, bytes.length));
+            cache.put(key, row, RowWeight.of(row, key.length() + bytes.length));
         }
         return row;
     }
@@ -208,9 +211,9 @@ public final class Rows implements View {
             return found;
         }
         work += SCAN_WORK;
-        Iterator<Key> changed = changes.keys(from, to);
+        Iterator<Key> changed = changes.keys(table).subSet(from, to).iterator();
         Key change = next(changed);
-        try (StoreReader.RowIterator stored = store.scan(from.bytes(), to.bytes())) {
+        try (StoreReader.RowIterator stored = gaps.scan(store, from, to)) {
             Key storedKey = next(stored);
             long bytes = 0;
             while (found.size() < limit && bytes < maxBytes && (change != null || storedKey != null)) {
@@ -223,7 +226,7 @@ public final class Rows implements View {
                     bytes += size;
                     work += readWork(parsed, size);
                 } else if (change != null) {
-                    MessageLite row = changes.require(change).row();
+                    MessageLite row = changes.require(change).row;
                     if (row != null) {
                         found.add(new Row<>(change, cast(row)));
                         int size = countedBytes(table, row.getSerializedSize());
@@ -238,17 +241,33 @@ public final class Rows implements View {
         return found;
     }
 
+    /**
+     * Returns the same as {@link #some} from {@code owner | first} on, and counts the same work. The rows must exist,
+     * with consecutive numbers. Unlike a scan, this leaves them in the store's buffer.
+     */
+    public <R extends MessageLite> List<Row<R>> consecutive(Table<R> table, long owner, long first, int count) {
+        work += SCAN_WORK;
+        List<Row<R>> found = new ArrayList<>(count);
+        for (long bytes = 0; found.size() < count && bytes < someBytes(); ) {
+            Key key = table.key(owner, first + found.size());
+            R row = Objects.requireNonNull(getOnce(table, key), "a consecutive row is missing");
+            found.add(new Row<>(key, row));
+            bytes += countedBytes(table, row.getSerializedSize());
+        }
+        return found;
+    }
+
     @Override
     public <R extends MessageLite> @Nullable Row<R> last(Table<R> table, Key from, Key to) {
         for (Key end = to; from.compareTo(end) < 0; ) {
             work += SCAN_WORK;
-            Key change = changes.lower(end);
+            Key change = changes.keys(table).lower(end);
             StoreReader.Found stored = store.last(from.bytes(), end.bytes());
             Key storedKey = stored == null ? from : Key.ofBytes(stored.key());
             if (change == null || change.compareTo(storedKey) < 0) {
                 return stored == null ? null : new Row<>(storedKey, table.parse(stored.value()));
             }
-            MessageLite row = changes.require(change).row();
+            MessageLite row = changes.require(change).row;
             if (row != null) {
                 return new Row<>(change, cast(row));
             }
@@ -318,12 +337,12 @@ public final class Rows implements View {
         uncached[table.key().table()] = true;
     }
 
-    /** Returns a new list with the changes of watched tables since the last {@link #keep}, in their order. */
-    public List<Replacement> replacements() {
+    /** Returns those changes of watched tables since the last {@link #keep} that pass a test, in their order. */
+    public List<Replacement> replacements(Predicate<Replacement> test) {
         List<Replacement> found = new ArrayList<>();
-        for (Undo each : undo) {
-            if (each.replacement() != null) {
-                found.add(each.replacement());
+        for (Replacement each : replacements) {
+            if (test.test(each)) {
+                found.add(each);
             }
         }
         return found;
@@ -337,6 +356,7 @@ public final class Rows implements View {
     /** Makes the changes so far permanent. Marks that were returned before are not valid any more. */
     public void keep() {
         undo.clear();
+        replacements.clear();
     }
 
     /** Undoes all changes since a mark of this entry. */
@@ -344,30 +364,37 @@ public final class Rows implements View {
         for (int i = undo.size() - 1; i >= mark; i--) {
             Undo last = undo.remove(i);
             changes.restore(last.key(), last.before());
+            if (last.isWatched()) {
+                replacements.remove(replacements.size() - 1);
+            }
         }
     }
 
     /** Writes all changes to the store at once. */
     public void commit() {
-        List<Store.Change> settled = new ArrayList<>(changes.size());
-        changes.forEach((key, change) -> settled.add(settle(key, change)));
-        writer.accept(settled);
+        Store.Change[] all = changes.toArray();
+        for (int i = 0; i < all.length; i++) {
+            all[i] = settle(all[i]);
+        }
+        writer.accept(Arrays.asList(all));
         changes.clear();
-        undo.clear();
+        keep();
         work = 0;
     }
 
-    private Store.Change settle(Key key, Changes.Change change) {
-        MessageLite row = change.row();
+    private Store.Change settle(Store.Change change) {
+        MessageLite row = change.row;
         if (row == null) {
-            cache.remove(key);
-            return new Store.Change(key.bytes(), null, change.isNew());
+            cache.remove(change.key);
+            return change;
         }
-        byte[] bytes = row.toByteArray();
-        if (!uncached[key.table()]) {
-            cache.put(key, row, RowWeight.of(row, bytes.length));
+        gaps.written(change.key);
+        Store.Change compact = change.compact();
+        boolean isLeftToBuffer = change.isNew() && compact.row != null; // most new rows are removed soon
+        if (!isLeftToBuffer && !uncached[change.key.table()]) {
+            cache.put(change.key, row, change.weight());
         }
-        return new Store.Change(key.bytes(), bytes, change.isNew());
+        return compact;
     }
 
     private void write(Table<?> table, Key key, MessageLite row, boolean isNew) {
@@ -386,10 +413,11 @@ public final class Rows implements View {
     private void change(Key key, @Nullable MessageLite row, boolean isNew, @Nullable MessageLite known) {
         work += CHANGE_WORK;
         Table<?> table = watched[key.table()];
-        Replacement replacement = table == null
-                ? null
-                : new Replacement(table, key, isNew || known != null ? known : find(table, key, false), row);
-        undo.add(new Undo(key, changes.put(key, new Changes.Change(row, isNew)), replacement));
+        if (table != null) {
+            replacements.add(
+                    new Replacement(table, key, isNew || known != null ? known : find(table, key, false), row));
+        }
+        undo.add(new Undo(key, changes.put(new Store.Change(key, row, null, isNew)), table != null));
     }
 
     private static <T> @Nullable T next(Iterator<T> iterator) {

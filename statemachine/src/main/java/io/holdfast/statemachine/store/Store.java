@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
+import com.google.protobuf.MessageLite;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -13,16 +14,78 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread reads and writes. Any thread may use snapshots and the methods for checkpoints.
  */
 public interface Store extends StoreReader {
-    /**
-     * Row to be written, or to be removed if {@code value} is null. Instances are never compared.
-     *
-     * @param isNew true only if the store certainly has no row with this key
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Change(byte[] key, byte @Nullable [] value, boolean isNew) {
-        /** Creates the change of a row that may exist. */
+    /** Row to be written or removed. A row may stay a message, because most are replaced before they reach RocksDB. */
+    final class Change {
+        /** Size up to which a message is kept. Larger ones can take far more heap than their bytes. */
+        private static final int SMALL_BYTES = 512;
+
+        final Key key;
+
+        /** The message; null if the row is removed, or given as bytes. */
+        final @Nullable MessageLite row;
+
+        private final byte @Nullable [] value;
+        private final boolean isNew;
+
+        /** Result of {@link #weight}; 0 before its first call. */
+        private int weight;
+
+        /** Creates the change of a row that may exist. A null value removes the row. */
         public Change(byte[] key, byte @Nullable [] value) {
             this(key, value, false);
+        }
+
+        /** Creates a change; see {@link #isNew()}. A null value removes the row. */
+        public Change(byte[] key, byte @Nullable [] value, boolean isNew) {
+            this(Key.ofBytes(key), null, value, isNew);
+        }
+
+        Change(Key key, @Nullable MessageLite row, byte @Nullable [] value, boolean isNew) {
+            this.key = key;
+            this.row = row;
+            this.value = value;
+            this.isNew = isNew;
+        }
+
+        public byte[] key() {
+            return key.bytes();
+        }
+
+        /** Returns the bytes of the row, which each call may serialize again; null if the row is removed. */
+        public byte @Nullable [] value() {
+            return row != null ? row.toByteArray() : value;
+        }
+
+        /** Returns true only if the store certainly has no row with this key. */
+        public boolean isNew() {
+            return isNew;
+        }
+
+        boolean isRemoval() {
+            return row == null && value == null;
+        }
+
+        /** Returns the length of the key and the serialized row. */
+        int bytes() {
+            return key.length() + (row != null ? row.getSerializedSize() : value != null ? value.length : 0);
+        }
+
+        /** Returns the approximate heap size of the key and the row. */
+        int weight() {
+            if (weight == 0) {
+                weight = row != null ? (int) RowWeight.of(row, bytes()) : bytes();
+            }
+            return weight;
+        }
+
+        /** Returns the net effect of an earlier change and this one. Only the earlier one refers to the store. */
+        Change after(Change earlier) {
+            return new Change(key, row, value, earlier.isNew);
+        }
+
+        /** Returns this change in the form in which a buffer may keep it. */
+        Change compact() {
+            return (row == null || row.getSerializedSize() <= SMALL_BYTES) ? this : new Change(key, null, value(), isNew);
         }
     }
 

@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
+import com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 
 /** Read access to a store. Keys are sorted as unsigned bytes. */
 public interface StoreReader extends AutoCloseable {
     /** Returns the value of a key; null if there is none. */
     byte @Nullable [] get(byte[] key);
+
+    /** Returns a row that the store has as a message; null if the caller needs {@link #get}. */
+    default @Nullable MessageLite decoded(Key key) {
+        return null;
+    }
 
     /**
      * Returns the rows from {@code from} (inclusive) to {@code to} (exclusive), in ascending order. The caller closes

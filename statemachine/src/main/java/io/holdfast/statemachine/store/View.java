@@ -58,8 +58,12 @@ public interface View {
      * that there is no row.
      */
     default <R extends MessageLite> List<Row<R>> some(Table<R> table, Key from, Key to, int limit) {
-        return scan(
-                table, from, to, limit, version() >= ClusterVersions.VALUE_WEIGHTS ? SOME_BYTES : EARLIER_SOME_BYTES);
+        return scan(table, from, to, limit, someBytes());
+    }
+
+    /** Returns the number of bytes after which {@link #some} returns no further row under the current version. */
+    default long someBytes() {
+        return version() >= ClusterVersions.VALUE_WEIGHTS ? SOME_BYTES : EARLIER_SOME_BYTES;
     }
 
     /** Returns the first {@code limit} rows whose keys begin with {@code prefix}. */

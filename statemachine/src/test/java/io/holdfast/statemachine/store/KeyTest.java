@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.statemachine.Kinds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +83,35 @@ class KeyTest {
     void next_isTheFirstKeyBehind() {
         Key key = Tables.NAMES.key("a");
         assertThat(key.next()).isGreaterThan(key).isLessThanOrEqualTo(Tables.NAMES.key("a\0"));
+    }
+
+    @Test
+    void randomKeys_behaveAsTheirBytes_howeverTheyWereBuilt() {
+        Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            byte[] one = new byte[random.nextInt(28)];
+            for (int at = 0; at < one.length; at++) {
+                one[at] = (byte) (random.nextInt(4) * 85);
+            }
+            byte[] other = Arrays.copyOf(one, random.nextBoolean() ? one.length : random.nextInt(28));
+            if (other.length > 0) {
+                other[random.nextInt(other.length)] = (byte) (random.nextInt(4) * 85);
+            }
+            Key key = Key.ofBytes(one);
+            assertThat(key.bytes()).isEqualTo(one);
+            assertThat(key.equals(Key.ofBytes(other))).isEqualTo(Arrays.equals(one, other));
+            assertThat(Integer.signum(key.compareTo(Key.ofBytes(other))))
+                    .isEqualTo(Integer.signum(Arrays.compareUnsigned(one, other)));
+            if (one.length >= 9) {
+                long[] numbers = new long[(one.length - 1) / 8];
+                Arrays.setAll(numbers, key::number);
+                assertThat(Key.of(one[0], numbers[0], Arrays.copyOfRange(one, 9, one.length)))
+                        .isEqualTo(key)
+                        .hasSameHashCodeAs(key);
+                Key cut = Key.ofBytes(Arrays.copyOf(one, 1 + 8 * numbers.length));
+                assertThat(Key.of(one[0], numbers)).isEqualTo(cut).hasSameHashCodeAs(cut);
+            }
+        }
     }
 
     @Test
