@@ -60,7 +60,9 @@ final class Backlog {
             applyEarlier(progress);
         }
         int applied = meta.getItemsApplied() < first ? 0 : progress.apply(entry.getItemsList());
-        store(first + applied, entry.getItemsList().subList(applied, entry.getItemsCount()));
+        if (applied < entry.getItemsCount()) {
+            store(first + applied, entry.getItemsList().subList(applied, entry.getItemsCount()));
+        }
     }
 
     /** Applies the first item of BACKLOG. */
@@ -78,7 +80,7 @@ final class Backlog {
                     .setTerm(context.term())
                     .setItem(item)
                     .build();
-            context.rows().upsert(Tables.BACKLOG, Tables.BACKLOG.key(number++), row); // an insert would read first
+            context.rows().insertUnread(Tables.BACKLOG, Tables.BACKLOG.key(number++), row);
         }
     }
 

@@ -115,13 +115,19 @@ final class DeferredWork {
     void resume() {
         long max = context.budget().deferred();
         MetaRow.Builder meta = context.meta();
+        if (!isPending()) {
+            meta.setNextEnding(0).setNextServed(0);
+            return;
+        }
         meta.setNextEnding(each(ends, meta.getNextEnding(), max, id -> sessionEnds.resume(new SessionId(id))));
         meta.setNextServed(each(served, meta.getNextServed(), max, id -> serve(new ObjectId(id))));
     }
 
     /** Removes what ended sessions left behind, for which no client waits, up to that total work. */
     void remove(long maxWork) {
-        each(remains, 0, maxWork, id -> sessionEnds.removeRemains(new SessionId(id)));
+        if (remains.possible) {
+            each(remains, 0, maxWork, id -> sessionEnds.removeRemains(new SessionId(id)));
+        }
     }
 
     /** Continues the tasks from an id on, and returns the id for the next entry; 0 for the first row. */

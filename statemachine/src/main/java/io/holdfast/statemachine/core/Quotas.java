@@ -76,13 +76,18 @@ final class Quotas {
     /** Adds changes to the usage of names, and returns the resulting changes of prefixes. */
     Map<String, Usage> add(Map<String, Usage> names) {
         Map<String, Usage> prefixes = new TreeMap<>();
-        names.forEach((name, change) -> {
-            if (!change.equals(Usage.NONE)) {
-                add(Tables.NAME_USAGE, name, change);
-                prefixesOf(name).forEach(prefix -> prefixes.merge(prefix, change, Usage::plus));
+        for (Map.Entry<String, Usage> name : names.entrySet()) {
+            Usage change = name.getValue();
+            if (change.bytes() != 0 || change.objects() != 0) {
+                add(Tables.NAME_USAGE, name.getKey(), change);
+                for (String prefix : prefixesOf(name.getKey())) {
+                    prefixes.merge(prefix, change, Usage::plus);
+                }
             }
-        });
-        prefixes.forEach((prefix, change) -> add(Tables.PREFIX_USAGE, prefix, change));
+        }
+        for (Map.Entry<String, Usage> prefix : prefixes.entrySet()) {
+            add(Tables.PREFIX_USAGE, prefix.getKey(), prefix.getValue());
+        }
         return prefixes;
     }
 
@@ -115,7 +120,11 @@ final class Quotas {
     /** Returns the prefixes whose sums contain the name. */
     private List<String> prefixesOf(String name) {
         String segment = firstSegment(name);
-        List<String> prefixes = new ArrayList<>(segment.isEmpty() ? List.of("") : List.of("", segment));
+        List<String> always = segment.isEmpty() ? List.of("") : List.of("", segment);
+        if (quotas.isEmpty()) {
+            return always;
+        }
+        List<String> prefixes = new ArrayList<>(always);
         for (PrefixQuota quota : quotasOf(name)) {
             if (!prefixes.contains(quota.getPrefix()) && isCounted(quota.getPrefix(), name)) {
                 prefixes.add(quota.getPrefix());

@@ -68,7 +68,9 @@ public final class ReferenceCounts {
 
     /** Adds the references of a value that an object stores. */
     public void retainAll(Value value) {
-        ValueRules.references(value).forEach(this::retain);
+        for (ObjectId reference : ValueRules.references(value)) {
+            retain(reference);
+        }
     }
 
     /** Removes a reference to the object. This may delete the object. */

@@ -255,7 +255,7 @@ public final class Replies {
         Key key = key(session, sequence);
         Outcome reply = full;
         if (full.getSerializedSize() > LARGE_BYTES) {
-            context.rows().upsert(Tables.LARGE_REPLIES, largeKey(key), full);
+            context.rows().insertUnread(Tables.LARGE_REPLIES, largeKey(key), full); // as new as its row in REPLIES
             reply = context.version() >= ClusterVersions.QUOTAS
                     ? UsageRules.withUsageOf(full, withoutContent(full)).toBuilder()
                             .setContentBytes(full.getSerializedSize())

@@ -129,7 +129,7 @@ final class DictEditor {
                             DictEntryRow.newBuilder().setValue(key).build());
         }
         context.rows()
-                .upsert( // the order is new
+                .insertUnread( // the order is new
                         Tables.DICT_ORDER,
                         Tables.DICT_ORDER.key(dict.getContents(), entry.getOrder()),
                         DictOrderRow.newBuilder().setKey(key).build());

@@ -266,9 +266,7 @@ final class QueueEditor {
     private List<View.Row<QueueItemRow>> first(int wanted) {
         Key head = itemKey(row.getHead());
         QueueItemRow item = wanted == 1 ? context.rows().get(Tables.QUEUE_ITEMS, head) : null;
-        return item != null
-                ? List.of(new View.Row<>(head, item))
-                : QueueReader.from(context.rows(), row.build(), row.getHead(), wanted);
+        return item != null ? List.of(new View.Row<>(head, item)) : QueueReader.first(context.rows(), row, wanted);
     }
 
     /** Removes an item without a taker, and returns whether it was in the queue. */

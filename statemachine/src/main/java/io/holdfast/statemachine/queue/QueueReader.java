@@ -13,6 +13,7 @@ import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
@@ -26,7 +27,19 @@ final class QueueReader {
     /** Rows that are read at once while a page is filled. */
     private static final int CHUNK_ROWS = 100;
 
+    /** Size above which the first items have probably reached RocksDB, where a scan is faster than single reads. */
+    private static final int SHORT_QUEUE = 4_096;
+
     private QueueReader() {}
+
+    /** Returns the same as {@link #from} for the head. */
+    static List<View.Row<QueueItemRow>> first(Rows rows, QueueRow.Builder queue, int limit) {
+        long size = queue.getSize();
+        return (size <= SHORT_QUEUE && size == queue.getLastOrder() - queue.getHead() + 1)
+                ? rows.consecutive(
+                        Tables.QUEUE_ITEMS, queue.getContents(), queue.getHead(), (int) Math.min(limit, size))
+                : from(rows, queue.build(), queue.getHead(), limit);
+    }
 
     /** Returns some of the first items, from that order on; an empty list if there are none. */
     static List<View.Row<QueueItemRow>> from(View view, QueueRow queue, long order, int limit) {
