@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
         name = "growth",
         mixinStandardHelpOptions = true,
         showDefaultValues = true,
-        description = "Measures the time to apply a put in states of several sizes, with the state machine alone.")
+        description = "Measures the time to apply a put in states of several sizes, and to read a dict after"
+                + " many removals, with the state machine alone.")
 public final class GrowthCommand implements Callable<Integer> {
     private static final int COMMANDS_PER_ENTRY = 100;
     private static final long WINDOW_NANOS = 500_000_000;
@@ -64,6 +65,7 @@ public final class GrowthCommand implements Callable<Integer> {
                     "%10s %10s %9s %6s %7s %7s  %s%n",
                     "objects", "used", "sessions", "used", "bytes", "micros", "ratio (range)");
             states.forEach(state -> print(state, states.get(0)));
+            ReadsAfterRemovals.print(folder);
         } finally {
             states.forEach(state -> state.bed().close());
             FileTrees.delete(folder);

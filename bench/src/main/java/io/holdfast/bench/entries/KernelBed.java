@@ -185,7 +185,7 @@ final class KernelBed implements AutoCloseable {
         return new Entries(timings);
     }
 
-    private static void requireAnswered(Answer answer) {
+    static void requireAnswered(Answer answer) {
         if (answer.hasRefused()) {
             throw new IllegalStateException("The query is refused: " + answer.getRefused());
         }
