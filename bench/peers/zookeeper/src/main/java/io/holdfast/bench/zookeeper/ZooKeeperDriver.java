@@ -66,7 +66,9 @@ public final class ZooKeeperDriver implements Driver {
             case STALE -> read(path);
             case QUEUE -> {
                 var queue = new SimpleDistributedQueue(client, path);
-                yield new Driver.Pair(() -> queue.offer(VALUE), () -> Driver.check(queue.poll() != null));
+                // A poll finds nothing if other callers have taken all items that it has listed.
+                Driver.Call take = () -> Driver.check(queue.poll() != null || queue.take() != null);
+                yield new Driver.Pair(() -> queue.offer(VALUE), take);
             }
             case RANDOM -> () -> put(path, Driver.randomKey());
             case BARRIER -> barrier(path);
