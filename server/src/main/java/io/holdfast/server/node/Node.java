@@ -193,6 +193,7 @@ public final class Node implements AutoCloseable {
                 String problem = membership.problem();
                 if (problem.isEmpty()) {
                     startRaft(known);
+                    view.found(NodeState.MEMBER);
                     recoverLog();
                 } else {
                     fatalErrors.stop(problem, null);
