@@ -4,6 +4,11 @@ package io.holdfast.server.remote;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.MemberStatus;
@@ -23,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -39,14 +45,23 @@ public final class ClusterConnection implements AutoCloseable {
     private volatile Optional<Endpoint> relay = Optional.empty();
     private final AtomicBoolean isCold = new AtomicBoolean(true);
 
+    /** Event loop that ends with the connections. That of gRPC stays in native code, which delays the JVM's exit. */
+    private final EventLoop loop;
+
     private ClusterConnection(Optional<String> cluster, AdminLogin login) {
         this.cluster = cluster;
         this.login = login;
         this.tls = login.context();
+        this.loop = new SingleThreadIoEventLoop(
+                null, new DefaultThreadFactory("admin-calls", true), NioIoHandler.newFactory());
     }
 
     private void add(String name, Endpoint address) {
-        members.add(new MemberRoute(name, address, login, tls));
+        members.add(new MemberRoute(
+                name,
+                address,
+                to -> login.channel(to, tls).eventLoopGroup(loop).channelType(NioSocketChannel.class),
+                tls));
     }
 
     /** Creates connections without credentials to the advertised addresses. They are opened by the first call. */
@@ -310,5 +325,6 @@ public final class ClusterConnection implements AutoCloseable {
     @Override
     public void close() {
         members.forEach(MemberRoute::close);
+        Future<?> unused = loop.shutdownGracefully();
     }
 }

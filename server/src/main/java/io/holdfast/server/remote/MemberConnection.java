@@ -38,12 +38,12 @@ public final class MemberConnection implements AutoCloseable {
     private final Optional<TlsContext> tls;
     private volatile String name;
 
-    /** @param name the name of the node; empty if it is not known yet */
-    MemberConnection(String name, Endpoint address, AdminLogin login, Optional<TlsContext> tls) {
-        this(name, address, tls, () -> login.channel(address, tls).build());
-    }
-
-    /** @param channels returns a new channel to the node */
+    /**
+     * Creates a connection, which the first call opens.
+     *
+     * @param name the name of the node; empty if it is not known yet
+     * @param channels returns a new channel to the node
+     */
     MemberConnection(String name, Endpoint address, Optional<TlsContext> tls, Supplier<ManagedChannel> channels) {
         this.name = name;
         this.tls = tls;

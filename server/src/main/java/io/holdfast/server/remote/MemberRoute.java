@@ -3,6 +3,7 @@ package io.holdfast.server.remote;
 
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ProxyDetector;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.tls.TlsContext;
 import java.net.Inet4Address;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
 /**
  * A node, and the connection that leads to it. If the node's address does not work, another node relays the
@@ -23,7 +25,7 @@ final class MemberRoute implements AutoCloseable {
     private static final Map<String, ?> ANY_ADDRESS =
             Map.of("loadBalancingConfig", List.of(Map.of("pick_first", Map.of("shuffleAddressList", true))));
 
-    private final AdminLogin login;
+    private final Function<Endpoint, NettyChannelBuilder> channels;
     private final Optional<TlsContext> tls;
     private volatile Way way;
     private Optional<Endpoint> advertised;
@@ -43,10 +45,14 @@ final class MemberRoute implements AutoCloseable {
     }
 
     /** @param name the name of the node; empty for an address that the user has given, which may lead to any node */
-    MemberRoute(String name, Endpoint address, AdminLogin login, Optional<TlsContext> tls) {
-        this.login = login;
+    MemberRoute(
+            String name, Endpoint address, Function<Endpoint, NettyChannelBuilder> channels, Optional<TlsContext> tls) {
+        this.channels = channels;
         this.tls = tls;
-        this.way = new Way(new MemberConnection(name, address, login, tls), address);
+        this.way = new Way(
+                new MemberConnection(
+                        name, address, tls, () -> channels.apply(address).build()),
+                address);
         this.advertised = name.isEmpty() ? Optional.empty() : Optional.of(address);
     }
 
@@ -89,7 +95,7 @@ final class MemberRoute implements AutoCloseable {
                         isIdentified() ? connection().name() : "",
                         address,
                         tls,
-                        () -> login.channel(address, tls)
+                        () -> channels.apply(address)
                                 .defaultServiceConfig(ANY_ADDRESS)
                                 .build()),
                 address);
@@ -110,7 +116,7 @@ final class MemberRoute implements AutoCloseable {
                         connection().name(),
                         address,
                         tls,
-                        () -> login.channel(address, tls).proxyDetector(proxy).build()),
+                        () -> channels.apply(address).proxyDetector(proxy).build()),
                 relay);
     }
 
