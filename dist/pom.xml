@@ -18,7 +18,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Any image with Java 17 or later and glibc. -->
-    <image.base>eclipse-temurin:17-jre</image.base>
+    <image.base>eclipse-temurin:25-jre</image.base>
   </properties>
 
   <dependencies>
@@ -250,6 +250,10 @@
                     <entrypoint>
                       <arg>java</arg>
                       <arg>@/opt/holdfast/conf/jvm.options</arg>
+                      <arg>@/opt/holdfast/conf/jvm-linux.options</arg>
+                      <!-- conf/jvm-24.options, in a form that Java 17 accepts too. -->
+                      <arg>--enable-native-access=ALL-UNNAMED</arg>
+                      <arg>-Dsun.misc.unsafe.memory.access=allow</arg>
                       <!-- `holdfast lock` needs it to pass on real-time signals. -->
                       <arg>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
                       <arg>-Dholdfast.config=/etc/holdfast/holdfast.yaml</arg>
@@ -271,7 +275,7 @@
                       <path>
                         <from>${project.basedir}/../conf</from>
                         <into>/opt/holdfast/conf</into>
-                        <includes>jvm.options</includes>
+                        <includes>jvm.options,jvm-linux.options</includes>
                       </path>
                       <path>
                         <from>${project.build.directory}/licenses</from>

@@ -35,7 +35,8 @@ class Host:
         shutil.copyfile(ROOT / "cli/target" / jar, self.image / "libs" / jar)
         (self.image / "libs").chmod(0o755)
         (self.image / "conf").mkdir()
-        shutil.copyfile(ROOT / "conf/jvm.options", self.image / "conf/jvm.options")
+        for options in ("conf/jvm.options", "conf/jvm-linux.options"):
+            shutil.copyfile(ROOT / options, self.image / options)
 
     def publish(self, lines):
         """Replaces all names. One write of a fixed length, so that no reader finds the file empty."""

@@ -47,6 +47,7 @@ import io.holdfast.server.config.UnitParser;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -130,13 +131,7 @@ public final class HoldfastCommand extends CommandGroup {
             System.err.println("holdfast: an argument cannot be decoded in this locale; set LC_ALL=C.UTF-8");
             return ExitCode.UNUSABLE;
         }
-        // A node starts sooner if it does not load the other commands.
-        boolean isNode = args.length > 0 && args[0].equals("node");
-        return (isNode
-                        ? configure(
-                                new CommandLine(CommandSpec.create().name("holdfast")).addSubcommand(new NodeCommand()))
-                        : commandLine())
-                .execute(withHelpOption(args));
+        return commandLine(args.length == 0 ? "" : args[0]).execute(withHelpOption(args));
     }
 
     /** Turns {@code help queue put} into {@code queue put --help}. Picocli's own command handles only one word. */
@@ -151,6 +146,18 @@ public final class HoldfastCommand extends CommandGroup {
     /** Returns the parser of all commands. */
     public static CommandLine commandLine() {
         return configure(new CommandLine(new HoldfastCommand()));
+    }
+
+    /** Returns a parser for arguments that begin with a word. It is ready sooner if it needs only one command. */
+    static CommandLine commandLine(String word) {
+        for (Class<?> type : HoldfastCommand.class.getAnnotation(Command.class).subcommands()) {
+            Command command = type.getAnnotation(Command.class);
+            if ((command.name().equals(word) || List.of(command.aliases()).contains(word))
+                    && type != CompletionCommand.class) {
+                return configure(new CommandLine(CommandSpec.create().name("holdfast")).addSubcommand(type));
+            }
+        }
+        return commandLine();
     }
 
     private static CommandLine configure(CommandLine commands) {

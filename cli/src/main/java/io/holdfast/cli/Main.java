@@ -27,13 +27,29 @@ public final class Main {
         System.exit(run(args));
     }
 
-    private static int run(String[] args) {
+    static int run(String... args) {
         HostAddresses.shortenCacheOfJvm();
-        if (args.length == 0 || !args[0].equals("node")) { // the image passes the options of a node to all commands
-            System.setProperty("logback.configurationFile", "io/holdfast/conf/logback-tool.xml");
+        switch (args.length == 0 ? "" : args[0]) {
+            case "node" -> {}
+            case "dev" -> System.setProperty("logback.configurationFile", "io/holdfast/conf/logback-tool.xml");
+            default -> {
+                CommandLog.install();
+                configureNetty("transport.noNative", "true"); // it would first copy its library to a file
+            }
         }
+        configureNetty("jfr.enabled", "false"); // the events of its buffers would load the flight recorder
+        // Picocli would otherwise search for Groovy, and load types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
         quietJavaLogging();
         return HoldfastCommand.execute(args);
+    }
+
+    /** Sets a default for the copies of Netty in gRPC and in the client. */
+    private static void configureNetty(String name, String value) {
+        String key = "io.grpc.netty.shaded.io.netty.".concat(name);
+        System.getProperties().putIfAbsent(key, value);
+        System.getProperties().putIfAbsent("io.holdfast.client.shaded.".concat(key), value);
     }
 
     /** Passes the warnings of gRPC, which uses java.util.logging, to the log of this process. */

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.common.ExitCode;
 import io.holdfast.server.config.FreePorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -38,6 +41,33 @@ class HoldfastCommandTest {
                 .allSatisfy(command -> assertThat(command.getUsageMessage())
                         .contains("--help")
                         .doesNotContain(Character.toString(27)));
+    }
+
+    @Test
+    void parserForOneCommand_hasTheSameHelp_andNoOtherCommand() {
+        HoldfastCommand.commandLine().getSubcommands().forEach((word, command) -> {
+            var built = HoldfastCommand.commandLine(word).getSubcommands();
+            assertThat(built.get(word).getUsageMessage()).isEqualTo(command.getUsageMessage());
+            assertThat(built.containsKey("up")).as(word).isEqualTo(word.equals("up") || word.equals("completion"));
+        });
+        assertThat(HoldfastCommand.commandLine("stats").getSubcommands()).containsKeys("up", "status");
+    }
+
+    @Test
+    void logOfACommand_hasOnlyWarnings_withoutTerminalCodes() {
+        var log = new CommandLog().getLoggerFactory().getLogger("part");
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream before = System.err;
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            log.info("hidden");
+            log.warn("lost name={}", "a\033", new IllegalStateException("the cause"));
+        } finally {
+            System.setErr(before);
+        }
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("WARN part: lost name=a", "the cause")
+                .doesNotContain("hidden", "\033");
     }
 
     @Test

@@ -51,7 +51,11 @@ public abstract class ClusterSubcommand extends Subcommand {
 
     /** Returns the client addresses that the user or the configuration names. */
     protected final List<Endpoint> endpoints() {
-        return config().map(file -> file.members().stream()
+        return endpoints(config());
+    }
+
+    private List<Endpoint> endpoints(Optional<ClusterConfig> config) {
+        return config.map(file -> file.members().stream()
                         .map(member -> member.advertised().client())
                         .toList())
                 .orElseGet(() -> parseEndpoints(givenEndpoints()));
@@ -81,15 +85,17 @@ public abstract class ClusterSubcommand extends Subcommand {
 
     /** Returns connections with a changed login. The caller closes them. */
     protected final ClusterConnection connect(UnaryOperator<AdminLogin> change) {
-        AdminLogin admin = change.apply(login.admin(config(), endpoints()));
-        return config().map(file -> ClusterConnection.to(file, admin))
+        Optional<ClusterConfig> config = config();
+        AdminLogin admin = change.apply(login.admin(config, endpoints(config)));
+        return config.map(file -> ClusterConnection.to(file, admin))
                 .orElseGet(() -> ClusterConnection.to(endpoints(), admin));
     }
 
     /** Returns the builder of a client with the addresses, TLS and the credentials. */
     protected final HoldfastClientBuilder client() {
-        return login.configure(HoldfastClient.builder(), config())
-                .addresses(endpoints().stream().map(Endpoint::toString).toList());
+        Optional<ClusterConfig> config = config();
+        return login.configure(HoldfastClient.builder(), config)
+                .addresses(endpoints(config).stream().map(Endpoint::toString).toList());
     }
 
     /** Makes one call to the leader. */

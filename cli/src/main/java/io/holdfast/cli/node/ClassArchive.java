@@ -1,30 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.node;
 
-import io.holdfast.server.raft.FileTrees;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
- * Archive of the classes of a node, for the class data sharing of the JVM. With it, a node starts and takes over as the
- * leader with less processor time.
+ * Archives of the classes of a node and of the commands, with which both start faster. From Java 25 on, they are AOT
+ * caches, which also have linked classes and the profiles of methods.
  *
- * <p>An archive fits one JVM and one list of jars, so a release cannot contain it. The JVM ignores an archive that does
- * not fit. The file is beside the jar of this class, where {@code bin/holdfast node} finds it. So only users who can
- * replace that jar can replace the archive.
+ * <p>An archive fits one JVM and one list of jars, so a release cannot contain it. A JVM ignores the archive of another
+ * one. But Java 25.0.3 runs the archived classes of a jar that has changed (JDK-8377932). So a key lists the jars, and
+ * both this class and {@code bin/holdfast} compare it. The files are beside the jar of this class, so only users who
+ * can replace that jar can replace them.
  *
+ * @param file the archive of a node
  * @param jars the start of the class path of a node; an archive cannot contain classes from folders
  */
 record ClassArchive(Path file, List<String> jars) {
-    private static final long TRAINING_SECONDS = 120;
+    static final boolean IS_AOT = Runtime.version().feature() >= 25;
 
-    /** Returns the archive for a class path; empty if this class is not in one of its jars. */
+    private static final String TYPE = IS_AOT ? ".aot" : ".jsa";
+
+    /** Options with which the operator decides about archives. The JVM refuses some of them beside an AOT cache. */
+    private static final Pattern OWN_CHOICE = Pattern.compile("-Xshare|-XX:(Shared|AOT|ArchiveClasses|DumpLoaded)");
+
+    /** Returns the archives for a class path; empty if this class is not in one of its jars. */
     static Optional<ClassArchive> of(List<String> classPath) {
         List<String> jars =
                 classPath.stream().filter(entry -> entry.endsWith(".jar")).toList();
@@ -32,60 +37,65 @@ record ClassArchive(Path file, List<String> jars) {
                 .map(Path::of)
                 .filter(jar -> String.valueOf(jar.getFileName()).startsWith("holdfast-cli-"))
                 .findFirst()
-                .map(jar -> new ClassArchive(jar.toAbsolutePath().resolveSibling("node.jsa"), jars));
+                .map(jar -> new ClassArchive(jar.toAbsolutePath().resolveSibling("node" + TYPE), jars));
     }
 
-    /** Returns whether the last attempt to create the archive was for this JVM and these jars. */
-    boolean isAttempted() throws IOException {
-        return Files.exists(beside(".key")) && Files.readString(beside(".key")).equals(key());
+    Path ofCommands() {
+        return file.resolveSibling("commands" + TYPE);
     }
 
+    /** Returns the folder with the native library of RocksDB, which a node would otherwise unpack at each start. */
+    Path libraries() {
+        return Path.of(file + ".lib");
+    }
+
+    Path log() {
+        return Path.of(file + ".log");
+    }
+
+    /** Returns the options with which a node uses its archive; none if it is stale, or conflicts with the others. */
+    List<String> options(String otherOptions) {
+        if (!Files.isReadable(file)
+                || !isAttempted()
+                || OWN_CHOICE.matcher(otherOptions).find()) {
+            return List.of();
+        }
+        String libraries = "-Djava.library.path=" + libraries();
+        return IS_AOT
+                ? List.of("-XX:AOTCache=" + file, "-Xlog:aot*=off", libraries)
+                : List.of("-XX:SharedArchiveFile=" + file, libraries);
+    }
+
+    /** Returns whether the last attempt to create the archives was for this JVM and these jars. */
+    boolean isAttempted() {
+        try {
+            return Files.readString(keyFile()).equals(key());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Path keyFile() {
+        return Path.of(file + ".key");
+    }
+
+    /** Returns a line for the JVM, and for each jar the line that {@code stat} prints in {@code bin/holdfast}. */
     private String key() throws IOException {
         StringBuilder key = new StringBuilder(System.getProperty("java.home") + " " + Runtime.version() + "\n");
         for (String jar : jars) {
-            key.append(jar)
-                    .append(' ')
-                    .append(Files.getLastModifiedTime(Path.of(jar)))
-                    .append('\n');
+            long seconds = Files.getLastModifiedTime(Path.of(jar)).to(TimeUnit.SECONDS);
+            key.append(Files.size(Path.of(jar)) + " " + seconds + " " + jar + "\n");
         }
         return key.toString();
     }
 
-    /**
-     * Runs {@link ArchiveTraining} in another JVM, and replaces the archive. Takes about 10 s. Nodes that run keep the
-     * earlier file.
-     */
+    /** Replaces the archives; see {@link ArchiveBuild}. Processes that run keep the earlier files. */
     void create() throws IOException, InterruptedException {
-        Files.writeString(beside(".key"), key()); // first, so that a failure does not delay every later start
-        Path next = beside("." + ProcessHandle.current().pid());
-        Path folder = Files.createTempDirectory("holdfast-training-");
-        Process training = new ProcessBuilder(
-                        NodeLaunch.java(),
-                        "-XX:ArchiveClassesAtExit=" + next,
-                        "-XX:TieredStopAtLevel=1",
-                        "-Xmx512m",
-                        "-Dlogback.configurationFile=io/holdfast/conf/logback-node.xml",
-                        "-cp",
-                        String.join(File.pathSeparator, jars),
-                        ArchiveTraining.class.getName(),
-                        folder.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(beside(".log").toFile())
-                .start();
-        try {
-            if (!training.waitFor(TRAINING_SECONDS, TimeUnit.SECONDS) || training.exitValue() != 0) {
-                throw new IOException("the training run has failed; its output is in " + beside(".log"));
-            }
-            FileTrees.syncEntry(next); // the JVM does not check the content of an archive
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            training.destroyForcibly().waitFor();
-            FileTrees.delete(folder);
-            Files.deleteIfExists(next);
+        if (!isAttempted()) {
+            Files.deleteIfExists(file);
+            Files.deleteIfExists(ofCommands());
+            Files.writeString(keyFile(), key()); // first, so that a failure does not delay every later start
         }
-    }
-
-    private Path beside(String suffix) {
-        return Path.of(file + suffix);
+        new ArchiveBuild(this).run();
     }
 }

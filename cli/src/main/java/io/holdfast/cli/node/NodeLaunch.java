@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the command of a node's process, for {@code up}, for the chaos tests and for the demo. */
 public final class NodeLaunch {
@@ -68,23 +69,21 @@ public final class NodeLaunch {
         List<String> command = new ArrayList<>(List.of(prefix));
         command.add(java());
         command.add("-Dholdfast.data=" + member.data());
-        command.addAll(read("jvm.options"));
-        if (Runtime.version().feature() >= 24) {
-            command.addAll(read("jvm-24.options"));
-        }
-        Set<String> classPath = new LinkedHashSet<>();
-        ClassArchive.of(classPath())
-                .filter(archive -> Files.exists(archive.file()))
-                .ifPresent(archive -> {
-                    command.add("-XX:SharedArchiveFile=" + archive.file());
-                    classPath.addAll(archive.jars());
-                });
-        classPath.addAll(classPath());
+        command.addAll(readOptions(System.getProperty("holdfast.home"))); // an operator may have edited the files there
         command.addAll(options);
         String more = System.getenv("HOLDFAST_JAVA_OPTS");
         if (more != null && !more.isBlank()) {
             command.addAll(List.of(more.strip().split("\\s+")));
         }
+        Set<String> classPath = new LinkedHashSet<>();
+        ClassArchive.of(classPath()).ifPresent(archive -> {
+            String others =
+                    String.join(" ", command) + System.getenv("JAVA_TOOL_OPTIONS") + System.getenv("JDK_JAVA_OPTIONS");
+            if (command.addAll(prefix.length + 1, archive.options(others))) {
+                classPath.addAll(archive.jars());
+            }
+        });
+        classPath.addAll(classPath());
         command.addAll(List.of(MAIN, "node", "--config", config.toString(), "--node", member.name()));
         command.addAll(arguments);
         ProcessBuilder process = new ProcessBuilder(command);
@@ -95,8 +94,8 @@ public final class NodeLaunch {
     }
 
     /**
-     * Creates the archive of classes with which nodes start faster, unless this was attempted before. Blocks for about
-     * 10 s then.
+     * Creates the archives of classes with which nodes and commands start faster, unless this was attempted before.
+     * Blocks for about half a minute then.
      */
     public static void prepare(Consumer<String> report) {
         Optional<ClassArchive> archive = ClassArchive.of(classPath());
@@ -104,7 +103,7 @@ public final class NodeLaunch {
             if (archive.isPresent()
                     && Files.isWritable(archive.get().file().resolveSibling("."))
                     && !archive.get().isAttempted()) {
-                report.accept("archiving the classes of a node, so that it starts faster; this is needed once");
+                report.accept("archiving classes, so that nodes and commands start faster; this is needed once");
                 archive.get().create();
             }
         } catch (IOException e) {
@@ -122,8 +121,23 @@ public final class NodeLaunch {
         return List.of(System.getProperty("java.class.path").split(File.pathSeparator));
     }
 
-    private static List<String> read(String name) {
-        String home = System.getProperty("holdfast.home"); // an operator may have edited the file there
+    /** Returns the JVM options of a node as the release has them. */
+    static List<String> shippedOptions() {
+        return readOptions(null);
+    }
+
+    private static List<String> readOptions(@Nullable String home) {
+        List<String> all = new ArrayList<>(read(home, "jvm.options"));
+        if (Runtime.version().feature() >= 24) {
+            all.addAll(read(home, "jvm-24.options"));
+        }
+        if ("Linux".equals(System.getProperty("os.name"))) {
+            all.addAll(read(home, "jvm-linux.options"));
+        }
+        return all;
+    }
+
+    private static List<String> read(@Nullable String home, String name) {
         try (InputStream in = home == null
                 ? NodeLaunch.class.getResourceAsStream(CONF + name)
                 : Files.newInputStream(Path.of(home, "conf", name))) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "prepare",
         description = {
-            "Archives the classes of a node beside the jars, so that nodes start and take over faster.",
+            "Archives classes beside the jars, so that nodes and commands start faster.",
             "Run it after each upgrade of Holdfast or Java. `holdfast up` does so itself."
         })
 public final class PrepareCommand extends Subcommand {
@@ -28,7 +28,7 @@ public final class PrepareCommand extends Subcommand {
                     e);
         }
         return print(
-                "Wrote " + archive.file() + ".",
+                "Wrote " + archive.file() + " and " + archive.ofCommands() + ".",
                 Map.of("archive", archive.file().toString()));
     }
 }

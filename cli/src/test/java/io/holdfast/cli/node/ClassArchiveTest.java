@@ -28,7 +28,7 @@ class ClassArchiveTest {
                 ClassArchive.of(List.of("classes", jar.toString())).orElseThrow();
         assertThat(archive.isAttempted()).isFalse();
 
-        assertThatThrownBy(archive::create).hasMessageContaining("node.jsa.log");
+        assertThatThrownBy(archive::create).hasMessageContaining(archive.file() + ".log");
 
         assertThat(archive.file()).doesNotExist();
         assertThat(archive.isAttempted()).isTrue();

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.node;
+
+import io.holdfast.server.node.Polling;
+import io.holdfast.server.raft.FileTrees;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.util.Environment;
+
+/**
+ * One creation of a {@link ClassArchive}. Two JVMs record a training, one as the nodes and one as the commands. For AOT
+ * caches, two more then convert the recordings.
+ */
+final class ArchiveBuild {
+    /** Upper bound on the time of the training, and on that of the conversion. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Duration of the load. Only an AOT cache keeps profiles. */
+    private static final int LOAD_SECONDS = ClassArchive.IS_AOT ? 4 : 0;
+
+    private final ClassArchive archive;
+    private final List<Process> processes = new ArrayList<>();
+
+    /** @param main the name of the training, whose package uses this one */
+    private record Part(Path file, String main, boolean hasProfiles) {}
+
+    ArchiveBuild(ClassArchive archive) {
+        this.archive = archive;
+    }
+
+    void run() throws IOException, InterruptedException {
+        Files.writeString(archive.log(), "");
+        List<Part> parts = List.of(
+                new Part(archive.file(), "io.holdfast.cli.NodeTraining", ClassArchive.IS_AOT),
+                new Part(archive.ofCommands(), "io.holdfast.cli.CommandTraining", false));
+        Path library = archive.libraries().resolve(Environment.getJniLibraryFileName("rocksdb"));
+        List<Path> files = List.of(library, archive.ofCommands(), archive.file());
+        Path folder = Files.createTempDirectory("holdfast-training-");
+        try {
+            for (Part part : parts) {
+                start(recording(part, folder), part.main(), folder.toString(), String.valueOf(LOAD_SECONDS));
+            }
+            await();
+            if (ClassArchive.IS_AOT) {
+                for (Part part : parts) {
+                    start(converting(part, folder));
+                }
+                await();
+            }
+            unpack(library);
+            for (Path file : files) {
+                FileTrees.syncEntry(next(file)); // the JVM does not check the content of an archive
+                Files.move(next(file), file, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } finally {
+            processes.forEach(process -> process.destroyForcibly().onExit().join());
+            FileTrees.delete(folder);
+            for (Path file : files) {
+                Files.deleteIfExists(next(file));
+            }
+        }
+    }
+
+    private static Path next(Path file) {
+        return Path.of(file + "." + ProcessHandle.current().pid());
+    }
+
+    private void unpack(Path library) throws IOException {
+        Files.createDirectories(archive.libraries());
+        try (InputStream packed = Environment.class.getResourceAsStream("/" + library.getFileName())) {
+            if (packed == null) {
+                throw new IOException("the jar of RocksDB has no " + library.getFileName());
+            }
+            Files.copy(packed, next(library), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static List<String> recording(Part part, Path folder) {
+        String compilers = "-XX:TieredStopAtLevel=" + (part.hasProfiles() ? 4 : 1);
+        return ClassArchive.IS_AOT
+                ? List.of(
+                        compilers,
+                        "-XX:AOTMode=record",
+                        "-XX:AOTConfiguration=" + folder.resolve(part.main()),
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        part.hasProfiles() ? "-XX:+AOTRecordTraining" : "-XX:-AOTRecordTraining")
+                : List.of(compilers, "-XX:ArchiveClassesAtExit=" + next(part.file()));
+    }
+
+    private static List<String> converting(Part part, Path folder) {
+        return List.of(
+                "-XX:AOTMode=create",
+                "-XX:AOTConfiguration=" + folder.resolve(part.main()),
+                "-XX:AOTCache=" + next(part.file()),
+                // Machine code in the cache would crash the JVM on a processor with fewer instructions.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTAdapterCaching",
+                "-XX:-AOTStubCaching");
+    }
+
+    private void start(List<String> step, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(NodeLaunch.java()));
+        command.addAll(NodeLaunch.shippedOptions()); // those of the operator may name ports, files or a large heap
+        command.addAll(step);
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, archive.jars())));
+        command.addAll(List.of(arguments));
+        ProcessBuilder process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(archive.log().toFile()));
+        // These variables have the addresses and credentials of a real cluster.
+        process.environment().keySet().removeIf(name -> name.startsWith("HOLDFAST_"));
+        processes.add(process.start());
+    }
+
+    private void await() throws IOException, InterruptedException {
+        boolean hasEnded =
+                Polling.within(PATIENCE, () -> hasFailed() || processes.stream().noneMatch(Process::isAlive));
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (!hasEnded || hasFailed()) {
+            throw new IOException("the training run has " + (hasEnded ? "failed" : "timed out") + "; its output is in "
+                    + archive.log());
+        }
+    }
+
+    private boolean hasFailed() {
+        return processes.stream().anyMatch(process -> !process.isAlive() && process.exitValue() != 0);
+    }
+}
