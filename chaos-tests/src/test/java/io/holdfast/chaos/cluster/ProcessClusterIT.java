@@ -28,7 +28,10 @@ class ProcessClusterIT {
     void leaderIsKilled_nothingThatWasAcknowledgedIsLost() throws InterruptedException {
         try (ProcessCluster cluster = ProcessCluster.start(ClusterPlan.of(3)
                         .shortLived()
-                        .withJvmOptions("-Djava.io.tmpdir=" + temporary, "-Djava.library.path=" + temporary, "-verbose:class"));
+                        .withJvmOptions(
+                                "-Djava.io.tmpdir=" + temporary,
+                                "-Djava.library.path=" + temporary,
+                                "-verbose:class"));
                 HoldfastClient client = HoldfastClient.builder()
                         .addresses(cluster.addresses())
                         .ttl(Duration.ofSeconds(60))

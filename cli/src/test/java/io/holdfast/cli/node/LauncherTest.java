@@ -57,9 +57,11 @@ class LauncherTest {
     @Test
     void commands_haveTheModuleOptionsOfTheTraining() throws IOException {
         write("jdk/release", "JAVA_VERSION=\"25\"\n");
-        List<String> trained = launch("node", "").lines().filter(line -> line.startsWith("--")).toList();
+        List<String> trained =
+                launch("node", "").lines().filter(line -> line.startsWith("--")).toList();
         for (String command : List.of("get", "lock")) {
-            assertThat(launch(command, "").lines().filter(line -> line.startsWith("--"))).containsExactlyInAnyOrderElementsOf(trained);
+            assertThat(launch(command, "").lines().filter(line -> line.startsWith("--")))
+                    .containsExactlyInAnyOrderElementsOf(trained);
         }
     }
 
