@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,7 @@ class AppendWindowTest {
     @BeforeEach
     void lead() throws Exception {
         group = GROUPS.create();
+        RaftServerConfigKeys.Rpc.setTimeoutMin(group.settings, TimeDuration.ONE_SECOND);
         group.n2.networkNanos = Duration.ofHours(1).toNanos();
         port = group.n2.entries;
         port.hold();
@@ -133,5 +136,30 @@ class AppendWindowTest {
                 ScriptedGroup.PATIENCE,
                 () -> group.info().isFollower() && group.info().getCurrentTerm() == 7);
         assertThat(follower.getMatchIndex()).isEqualTo(-1);
+    }
+
+    @Test
+    void controlLink_boundsTheStaleness_whileAllRequestsAreSentAhead() throws Exception {
+        eventually(
+                "the first heartbeat ends",
+                ScriptedGroup.PATIENCE,
+                () -> group.hooks.reportedAt.containsKey(follower.getId()));
+        group.n2.control.hold();
+        Request oldest = first;
+        for (int i = 0; i < 10_000; i++) {
+            sendAhead(1, 1);
+            oldest.accept();
+            oldest = port.next();
+            if (group.n2.control.hasNext()) {
+                Request request = group.n2.control.next();
+                if (request.type() == FrameType.APPEND) {
+                    assertThat(request.append().getServerRequest().getTimeoutMs())
+                            .isZero();
+                    return;
+                }
+                request.accept();
+            }
+        }
+        throw new AssertionError("the control link has sent no heartbeat");
     }
 }
