@@ -162,6 +162,9 @@ public final class Key implements Comparable<Key> {
     /** Returns whether this key begins with all bytes of the prefix. */
     public boolean startsWith(Key prefix) {
         int length = prefix.length();
+        if (length == 1) {
+            return headLength > 0 && table() == prefix.table();
+        }
         return length() >= length && Arrays.equals(bytes(), 0, length, prefix.bytes(), 0, length);
     }
 
@@ -198,7 +201,7 @@ public final class Key implements Comparable<Key> {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof Key key
                 && first == key.first
                 && second == key.second

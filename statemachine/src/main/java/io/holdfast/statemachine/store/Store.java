@@ -85,7 +85,9 @@ public interface Store extends StoreReader {
 
         /** Returns this change in the form in which a buffer may keep it. */
         Change compact() {
-            return (row == null || row.getSerializedSize() <= SMALL_BYTES) ? this : new Change(key, null, value(), isNew);
+            return (row == null || row.getSerializedSize() <= SMALL_BYTES)
+                    ? this
+                    : new Change(key, null, value(), isNew);
         }
     }
 

@@ -99,6 +99,8 @@ class KeyTest {
             }
             Key key = Key.ofBytes(one);
             assertThat(key.bytes()).isEqualTo(one);
+            assertThat(key.startsWith(Key.ofBytes(other)))
+                    .isEqualTo(other.length <= one.length && Arrays.equals(other, Arrays.copyOf(one, other.length)));
             assertThat(key.equals(Key.ofBytes(other))).isEqualTo(Arrays.equals(one, other));
             assertThat(Integer.signum(key.compareTo(Key.ofBytes(other))))
                     .isEqualTo(Integer.signum(Arrays.compareUnsigned(one, other)));
