@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Counts the parts of values: the elements of lists, and the keys and values of maps, at any depth. A node creates an
@@ -43,10 +44,9 @@ public final class ValueParts {
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             if (field.getKey().getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 List<?> messages = field.getKey().isRepeated() ? (List<?>) field.getValue() : List.of(field.getValue());
-                parts += messages.stream()
-                        .map(Message.class::cast)
-                        .mapToInt(ValueParts::in)
-                        .sum();
+                for (Object each : messages) {
+                    parts += in((Message) Objects.requireNonNull(each));
+                }
             }
         }
         return parts;

@@ -82,7 +82,11 @@ public final class Events {
 
     /** Reports that an entry was written. */
     public void put(ObjectId object, Value key, Value value) {
-        record(object, event -> event.setPut(EntryPut.newBuilder().setKey(key).setValue(value)));
+        if (areWanted()) { // code of the first JIT compiler calls into the JVM to create a lambda
+            record(
+                    object,
+                    event -> event.setPut(EntryPut.newBuilder().setKey(key).setValue(value)));
+        }
     }
 
     /** Reports that an entry was removed. */

@@ -78,7 +78,9 @@ public final class Replies {
             after.setLastSequence(sequence);
         }
         context.rows().upsert(Tables.SESSIONS, Sessions.key(session), after.build());
-        returnable.forEach(granted -> context.returnables().acknowledged(session, granted));
+        for (Returnable granted : returnable) {
+            context.returnables().acknowledged(session, granted);
+        }
         return !full;
     }
 

@@ -49,7 +49,9 @@ final class UsageBooking {
                 openObject(change.key().number(0), ObjectRights.nameOf(created), creator);
             }
         }
-        changes.forEach(this::openParts);
+        for (Replacement change : changes) {
+            openParts(change);
+        }
         addBytes(changes);
         for (Replacement change : changes) {
             if (change.before() instanceof ObjectRow before && change.after() instanceof ObjectRow after) {
@@ -58,7 +60,9 @@ final class UsageBooking {
                         .forEach(container -> store(change.key().number(0), container));
             }
         }
-        changes.forEach(this::close);
+        for (Replacement change : changes) {
+            close(change);
+        }
     }
 
     /** Notes that a container has stored a reference to an anonymous object. */

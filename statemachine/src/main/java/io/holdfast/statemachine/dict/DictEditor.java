@@ -228,7 +228,9 @@ final class DictEditor {
      * have taken up such a reference since, and the release may delete the dict itself.
      */
     void releaseReferences() {
-        released.forEach(reference -> context.references().release(reference));
+        for (ObjectId reference : released) {
+            context.references().release(reference);
+        }
         released.clear();
     }
 

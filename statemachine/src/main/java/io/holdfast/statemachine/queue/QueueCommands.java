@@ -57,7 +57,9 @@ final class QueueCommands {
         }
         int count = put.getValuesCount();
         if (queue.row.getPutters().getLength() == 0 && queue.hasRoomFor(count)) {
-            put.getValuesList().forEach(queue::retain);
+            for (Value value : put.getValuesList()) {
+                queue.retain(value);
+            }
             return queue.add(put);
         }
         Timeout timeout = new Timeout(put.hasTimeoutNanos(), put.getTimeoutNanos());

@@ -95,7 +95,9 @@ final class QueueEditor {
     void settle() {
         waits.serve();
         write();
-        released.forEach(this::release);
+        for (Released each : released) {
+            release(each);
+        }
     }
 
     private void release(Released each) {
@@ -210,7 +212,9 @@ final class QueueEditor {
                 Reply.newBuilder().setQueue(QueueReply.newBuilder().setItems(items));
         List<ObjectId> references = new ArrayList<>();
         if (!deliver) {
-            items.getItemsList().forEach(item -> references.addAll(ValueRules.references(item.getValue())));
+            for (QueueItem item : items.getItemsList()) {
+                references.addAll(ValueRules.references(item.getValue()));
+            }
         }
         // Items in transit keep their references, so those of a condemned queue could outlive the collection.
         boolean mayReturn = deliver || !context.references().isCondemned(object);
@@ -218,11 +222,14 @@ final class QueueEditor {
             int taken = deliver ? 0 : items.getItemsCount();
             row.setInTransit(row.getInTransit() + taken);
             context.references().inTransit(references);
-            reply.setReturnable(Returnable.newBuilder()
+            Returnable.Builder returnable = Returnable.newBuilder()
                     .setObject(object.value())
                     .setDelivered(deliver)
-                    .setItems(taken)
-                    .addAllReferences(references.stream().map(ObjectId::value).toList()));
+                    .setItems(taken);
+            for (ObjectId reference : references) {
+                returnable.addReferences(reference.value());
+            }
+            reply.setReturnable(returnable);
         } else {
             handOver(references, session);
         }
