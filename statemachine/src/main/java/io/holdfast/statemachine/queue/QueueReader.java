@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
+import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Table;
@@ -28,7 +29,7 @@ final class QueueReader {
     private static final int CHUNK_ROWS = 100;
 
     /** Size above which the first items have probably reached RocksDB, where a scan is faster than single reads. */
-    private static final int SHORT_QUEUE = 4_096;
+    private static final int SHORT_QUEUE = BufferedStore.ITEMS_PER_QUEUE;
 
     private QueueReader() {}
 

@@ -30,6 +30,9 @@ public final class BufferedStore implements Store {
     /** Maximum heap size of {@link #items}: about 29,000 items of 100 bytes. */
     static final long MAX_ITEM_BYTES = 8L << 20;
 
+    /** Number of the latest items of one queue that stay. A take from a longer queue waits until they are written. */
+    public static final int ITEMS_PER_QUEUE = 1_024;
+
     private static final int ITEM_OVERHEAD_BYTES = 100;
     private static final int ITEMS = Tables.QUEUE_ITEMS.prefix();
 
@@ -123,6 +126,7 @@ public final class BufferedStore implements Store {
         if (change.isNew() && change.row != null && !buffer.containsKey(change.key)) {
             items.put(change.key, change);
             itemBytes += ITEM_OVERHEAD_BYTES + change.weight();
+            evict(Tables.QUEUE_ITEMS.key(change.key.number(0), Math.max(0, change.key.number(1) - ITEMS_PER_QUEUE)));
             return;
         }
         Change before = items.remove(change.key);
@@ -133,10 +137,15 @@ public final class BufferedStore implements Store {
     /** Moves the oldest items to the buffer. */
     private void limitItems(long maxBytes) {
         while (itemBytes > maxBytes) {
-            Change oldest = items.values().iterator().next();
-            items.remove(oldest.key);
-            itemBytes -= ITEM_OVERHEAD_BYTES + oldest.weight();
-            add(oldest);
+            evict(items.keySet().iterator().next());
+        }
+    }
+
+    private void evict(Key key) {
+        Change item = items.remove(key);
+        if (item != null) {
+            itemBytes -= ITEM_OVERHEAD_BYTES + item.weight();
+            add(item);
         }
     }
 

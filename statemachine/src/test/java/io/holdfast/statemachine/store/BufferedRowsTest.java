@@ -134,11 +134,21 @@ class BufferedRowsTest {
     void oldestItems_areWritten_aboveTheirLimit() {
         long count = BufferedStore.MAX_ITEM_BYTES / 500 + BufferedStore.MAX_ROWS;
         for (long i = 1; i <= count; i++) {
-            put(ITEMS, ITEMS.key(1, i), item(500));
+            put(ITEMS, ITEMS.key(i, 1), item(500));
             rows.commit();
         }
         assertThat(below.get(ITEMS.key(1, 1).bytes())).isNotNull();
-        assertThat(below.get(ITEMS.key(1, count / 2).bytes())).isNull();
+        assertThat(below.get(ITEMS.key(count / 2, 1).bytes())).isNull();
+        assertThat(StateDigest.of(buffer.snapshot())).isEqualTo(StateDigest.of(model));
+    }
+
+    @Test
+    void longQueue_keepsOnlyItsLatestItems() {
+        for (int i = 1; i <= BufferedStore.ITEMS_PER_QUEUE + BufferedStore.MAX_ROWS; i++) {
+            put(ITEMS, ITEMS.key(1, i), item(1));
+        }
+        rows.commit();
+        assertThat(StateDigest.of(below).rows()).isEqualTo(BufferedStore.MAX_ROWS);
         assertThat(StateDigest.of(buffer.snapshot())).isEqualTo(StateDigest.of(model));
     }
 
