@@ -82,6 +82,9 @@ public final class ClusterVersions {
     /** Version from which there are sets. */
     public static final int SETS = 8;
 
+    /** Version from which a queue counts the delayed items that have become due. */
+    public static final int ADMITTED_ITEMS = 8;
+
     /** Version from which there are rate limiters. */
     public static final int RATE_LIMITERS = 7;
 

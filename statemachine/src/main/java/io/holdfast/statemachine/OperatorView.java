@@ -75,8 +75,9 @@ public final class OperatorView {
      * @param stored the number of all items, including deliveries and delayed ones
      * @param firstId lower bound of the ids of the items that can be taken
      * @param lastId the last id that an item or a ticket has received
+     * @param added grows by one with each item that is put
      */
-    public record QueueCounts(NamedObject object, long size, long stored, long firstId, long lastId) {}
+    public record QueueCounts(NamedObject object, long size, long stored, long firstId, long lastId, long added) {}
 
     private record Held(long object, LockRow lock, LockRow grant) {}
 
@@ -221,7 +222,13 @@ public final class OperatorView {
 
     private QueueCounts counts(long object, QueueRow row) {
         long stored = row.getSize() + row.getDelivered() + row.getDelayed();
-        return new QueueCounts(named(object), row.getSize(), stored, row.getHead(), row.getLastOrder());
+        return new QueueCounts(
+                named(object),
+                row.getSize(),
+                stored,
+                row.getHead(),
+                row.getLastOrder(),
+                row.getLastOrder() - row.getAdmitted());
     }
 
     /** Returns the command that removes all items of a queue. */

@@ -18,7 +18,7 @@ final class QueueTrends {
     private static final long STEP_MILLIS = 5_000;
     private static final int MARKS = 16;
 
-    private record Mark(long millis, long size, long stored, long lastId) {}
+    private record Mark(long millis, long size, long stored, long lastId, long added) {}
 
     private final Map<Long, List<Mark>> marks = CacheBuilder.newBuilder()
             .maximumSize(QUEUES)
@@ -29,7 +29,7 @@ final class QueueTrends {
     synchronized QueueTrend observe(QueueCounts queue, long millis) {
         List<Mark> known = marks.computeIfAbsent(queue.object().getObject(), absent -> new ArrayList<>());
         if (known.isEmpty() || millis - known.get(known.size() - 1).millis() >= STEP_MILLIS) {
-            known.add(new Mark(millis, queue.size(), queue.stored(), queue.lastId()));
+            known.add(new Mark(millis, queue.size(), queue.stored(), queue.lastId(), queue.added()));
         }
         if (known.size() > MARKS) { // the first mark stays while it proves the age of an item
             known.remove(queue.size() > 0 && queue.firstId() <= known.get(0).lastId() ? 1 : 0);
@@ -40,7 +40,7 @@ final class QueueTrends {
         QueueTrend.Builder trend =
                 QueueTrend.newBuilder().setObject(queue.object()).setSize(queue.size());
         long window = millis - base.millis();
-        long added = queue.lastId() - base.lastId();
+        long added = queue.added() - base.added();
         if (window > 0 && added >= 0) { // two requests may arrive in another order than they have read the state
             trend.setWindowMillis(window)
                     .setGrowth(queue.size() - base.size())

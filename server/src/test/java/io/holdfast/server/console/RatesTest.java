@@ -50,7 +50,13 @@ class RatesTest {
         for (long second = 0; second <= 600; second++) {
             long size = 5_000 + 3 * second;
             trend = trends.observe(
-                    new QueueCounts(NamedObject.getDefaultInstance(), size, size, 1 + 2 * second, 5_000 + 5 * second),
+                    new QueueCounts(
+                            NamedObject.getDefaultInstance(),
+                            size,
+                            size,
+                            1 + 2 * second,
+                            5_000 + 5 * second,
+                            5 * second),
                     second * 1_000);
         }
         assertThat(trend.getGrowth()).isEqualTo(180);

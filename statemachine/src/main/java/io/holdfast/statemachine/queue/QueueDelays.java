@@ -104,6 +104,9 @@ final class QueueDelays {
                 remove(next);
                 boolean isReturned = next.row().getDeliveries() > 0;
                 queue.enter(isReturned ? next.key().number(2) : nextId(), next.row());
+                if (!isReturned && context.rows().version() >= ClusterVersions.ADMITTED_ITEMS) {
+                    row.setAdmitted(row.getAdmitted() + 1);
+                }
                 begun = true;
             }
         }

@@ -1,14 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.queue;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.RestoredState;
 import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.access.Caller;
 import org.junit.jupiter.api.Test;
 
 /** Tests of delayed items. */
 class DelayTest {
     private final Script script = new Script().play("a open Q queue max 3 deliveries 2 | a created");
+
+    @Test
+    void delayedItem_countsAsAddedOnce() {
+        script.play("""
+                a queue.put Q 'x' 'y' delay 5s | a ticket 1
+                tick 5s                        | -
+                a queue.put Q 'now'            | a ok
+                """);
+        try (var cursor = script.kernel().openCursor()) {
+            long queue = script.object("Q").value();
+            assertThat(cursor.readAs(Caller.NODE, view -> view.queue(queue)).added())
+                    .isEqualTo(3);
+        }
+    }
 
     @Test
     void items_enterAtTheirDeadlines_inThatOrder() {
