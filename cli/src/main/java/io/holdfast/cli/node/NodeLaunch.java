@@ -126,12 +126,14 @@ public final class NodeLaunch {
         return readOptions(null);
     }
 
-    private static List<String> readOptions(@Nullable String home) {
+    static List<String> readOptions(@Nullable String home) {
         List<String> all = new ArrayList<>(read(home, "jvm.options"));
         if (Runtime.version().feature() >= 24) {
             all.addAll(read(home, "jvm-24.options"));
         }
-        if ("Linux".equals(System.getProperty("os.name"))) {
+        // An operator may have kept the folder of an earlier release, which lacks this file.
+        boolean exists = home == null || Files.exists(Path.of(home, "conf", "jvm-linux.options"));
+        if (exists && "Linux".equals(System.getProperty("os.name"))) {
             all.addAll(read(home, "jvm-linux.options"));
         }
         return all;

@@ -43,6 +43,14 @@ class LauncherTest {
     }
 
     @Test
+    void optionsForLinux_mayBeMissing() throws IOException {
+        Files.delete(home.resolve("conf/jvm-linux.options"));
+
+        assertThat(launch("node", "")).contains("-Xmx512m").doesNotContain("jvm-linux");
+        assertThat(NodeLaunch.readOptions(home.toString())).contains("-Xmx512m");
+    }
+
+    @Test
     void version_comesFromTheReleaseFile_orElseFromTheJvm() throws IOException {
         write("jdk/release", "JAVA_VERSION_DATE=\"2025-09-16\"\nJAVA_VERSION=\"25\"\n");
         assertThat(launch("get", "")).contains("--enable-native-access");
