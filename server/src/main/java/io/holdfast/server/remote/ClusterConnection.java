@@ -8,7 +8,6 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
-import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.MemberStatus;
@@ -19,6 +18,7 @@ import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.tls.TlsContext;
 import java.time.Duration;
 import java.util.Comparator;
@@ -52,8 +52,8 @@ public final class ClusterConnection implements AutoCloseable {
         this.cluster = cluster;
         this.login = login;
         this.tls = login.context();
-        this.loop = new SingleThreadIoEventLoop(
-                null, new DefaultThreadFactory("admin-calls", true), NioIoHandler.newFactory());
+        this.loop =
+                new SingleThreadIoEventLoop(null, NodeThreads.forEventLoops("admin-calls"), NioIoHandler.newFactory());
     }
 
     private void add(String name, Endpoint address) {
