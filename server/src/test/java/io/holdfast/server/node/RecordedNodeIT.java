@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.protocol.v1.StateHashTicket;
 import io.holdfast.server.backup.BackupFile;
+import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.fixture.RecordedRelease;
 import io.holdfast.server.raft.ClusterIds;
@@ -72,8 +73,10 @@ class RecordedNodeIT {
     private static String hashOfNode(RecordedRelease release) {
         StateHashTicket ticket =
                 StateHashTicket.newBuilder().setIndex(release.index()).build();
+        // The replay repeats all earlier hashes of the log within moments. They must leave room for the last one.
+        NodeConfig.Counts counts = new NodeConfig.Counts(20_000, 40_000, 1_024, 64, 1_000, 20_000);
         try (LocalCluster cluster =
-                new LocalCluster(release.configs()).startAll().awaitReady()) {
+                new LocalCluster(release.configs().counts(counts)).startAll().awaitReady()) {
             return HexFormat.of()
                     .formatHex(
                             cluster.admin("n1").getStateHash(ticket).getSha256().toByteArray());
