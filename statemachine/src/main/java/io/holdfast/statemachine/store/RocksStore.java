@@ -59,9 +59,9 @@ public final class RocksStore implements Store {
      * Size of the cache for blocks, indexes and filters. It limits the memory outside the heap, however large the state
      * is.
      */
-    private static final long BLOCK_CACHE_BYTES = 128L << 20;
+    private static final long BLOCK_CACHE_BYTES = 64L << 20;
     /**
-     * Number of shards of the cache, as a power of two. RocksDB's default is 64 shards of 2 MiB. A few filters of 0.5
+     * Number of shards of the cache, as a power of two. RocksDB's default is 64 shards of 1 MiB. A few filters of 0.5
      * MiB in one shard would evict each other, and every read of a missing row would load filters again.
      */
     private static final int BLOCK_CACHE_SHARD_BITS = 2;
