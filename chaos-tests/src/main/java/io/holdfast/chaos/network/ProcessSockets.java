@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +24,17 @@ public final class ProcessSockets {
     private static final int REMOTE_ADDRESS = 2;
     private static final int INODE = 9;
 
+    /** State of an open connection, between its neighbouring columns. */
+    private static final String ESTABLISHED = " 01 ";
+
     private final Path process;
     private final Map<Socket, Boolean> answers = new ConcurrentHashMap<>();
+
+    /** Number of readings of the tables that have begun. */
+    private final AtomicLong readings = new AtomicLong();
+
+    /** Local and remote port of each connection in the last reading, in hexadecimal. */
+    private Set<String> connections = Set.of();
 
     public ProcessSockets(long pid) {
         process = Path.of("/proc", Long.toString(pid));
@@ -32,29 +42,47 @@ public final class ProcessSockets {
 
     /** Returns whether the process has opened the connection of an accepted socket. The first answer is final. */
     public boolean hasOpened(Socket accepted) {
-        return answers.computeIfAbsent(accepted, this::lookUp);
+        return answers.computeIfAbsent(
+                accepted,
+                socket -> connectionsAfter(readings.get())
+                        .contains("%04X %04X".formatted(socket.getPort(), socket.getLocalPort())));
     }
 
-    private boolean lookUp(Socket accepted) {
-        Set<String> peers = Stream.of("net/tcp", "net/tcp6")
+    /**
+     * Returns the result of a later reading than the given one. Threads that wait together share it, because the tables
+     * have all sockets of the machine. Otherwise clients time out, and their new connections cause more readings.
+     */
+    private synchronized Set<String> connectionsAfter(long reading) {
+        if (readings.compareAndSet(reading, reading + 1)) {
+            connections = readConnections();
+        }
+        return connections;
+    }
+
+    private Set<String> readConnections() {
+        Set<String> open;
+        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
+            open = descriptors.map(ProcessSockets::target).collect(Collectors.toSet());
+        } catch (IOException e) {
+            return Set.of(); // the process has ended
+        }
+        return Stream.of("net/tcp", "net/tcp6")
                 .map(process::resolve)
                 .filter(Files::exists)
                 .flatMap(ProcessSockets::rows)
-                .filter(row -> row[LOCAL_ADDRESS].endsWith(":%04X".formatted(accepted.getPort()))
-                        && row[REMOTE_ADDRESS].endsWith(":%04X".formatted(accepted.getLocalPort())))
-                .map(row -> "socket:[" + row[INODE] + "]")
+                .filter(row -> open.contains("socket:[" + row[INODE] + "]"))
+                .map(row -> port(row[LOCAL_ADDRESS]) + " " + port(row[REMOTE_ADDRESS]))
                 .collect(Collectors.toSet());
-        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
-            return descriptors.map(ProcessSockets::target).anyMatch(peers::contains);
-        } catch (IOException e) {
-            return false; // the process has ended
-        }
+    }
+
+    private static String port(String address) {
+        return address.substring(address.indexOf(':') + 1);
     }
 
     private static Stream<String[]> rows(Path table) {
         try {
             return Files.readAllLines(table).stream()
-                    .skip(1)
+                    .filter(line -> line.contains(ESTABLISHED))
                     .map(line -> line.strip().split(" +", -1));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + table, e);

@@ -33,4 +33,17 @@ class ProcessSocketsTest {
             }
         }
     }
+
+    @Test
+    void connection_isFound_ifItWasOpenedAfterAnEarlierLookUp() throws IOException {
+        ProcessSockets sockets = new ProcessSockets(ProcessHandle.current().pid());
+        try (ServerSocket server = new ServerSocket(0, 4, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
+            for (int round = 0; round < 2; round++) {
+                try (Socket own = new Socket(server.getInetAddress(), server.getLocalPort());
+                        Socket accepted = server.accept()) {
+                    assertThat(sockets.hasOpened(accepted)).as("%s", own).isTrue();
+                }
+            }
+        }
+    }
 }
