@@ -42,10 +42,14 @@ public final class ProcessSockets {
 
     /** Returns whether the process has opened the connection of an accepted socket. The first answer is final. */
     public boolean hasOpened(Socket accepted) {
-        return answers.computeIfAbsent(
-                accepted,
-                socket -> connectionsAfter(readings.get())
-                        .contains("%04X %04X".formatted(socket.getPort(), socket.getLocalPort())));
+        Boolean known = answers.get(accepted);
+        if (known != null) {
+            return known;
+        }
+        // Outside the map, whose locks would also delay connections that are known.
+        boolean isOwn = connectionsAfter(readings.get())
+                .contains("%04X %04X".formatted(accepted.getPort(), accepted.getLocalPort()));
+        return answers.computeIfAbsent(accepted, socket -> isOwn);
     }
 
     /**
