@@ -12,7 +12,7 @@ final class DictOrderWorkload implements Workload {
 
     @Override
     public String description() {
-        return "Adds keys to a dict, and copies it.";
+        return "Adds keys to a dict, and copies and iterates it.";
     }
 
     @Override
@@ -27,6 +27,7 @@ final class DictOrderWorkload implements Workload {
         dict.run("append", object -> object.put(key, true), key);
         if (worker.oneIn(20)) {
             dict.call("read", object -> object.copy().keySet());
+            dict.call("read", object -> object.keySet().stream().toList()); // a copy cannot show a repeated key
         }
     }
 }

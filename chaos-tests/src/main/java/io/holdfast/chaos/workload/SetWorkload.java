@@ -10,7 +10,7 @@ final class SetWorkload implements Workload {
 
     @Override
     public String description() {
-        return "Adds elements to a set, some of them twice, and copies it.";
+        return "Adds elements to a set, some of them twice, and copies and iterates it.";
     }
 
     @Override
@@ -26,6 +26,7 @@ final class SetWorkload implements Workload {
         if (worker.oneIn(10)) {
             set.run("add-again", object -> object.add(element), element); // it must neither repeat nor move it
             set.call("read", SharedSet::copy);
+            set.call("read", object -> object.stream().toList()); // a copy cannot show a repeated element
         }
     }
 }
