@@ -50,6 +50,10 @@ public final class Main implements Runnable {
             bench.addSubcommand(load);
         }
         return bench.registerConverter(Duration.class, Durations::parse)
+                .setParameterExceptionHandler((failure, args) -> {
+                    failure.getCommandLine().getErr().println(failure.getMessage() + "\nUse --help for the options.");
+                    return CommandLine.ExitCode.USAGE;
+                })
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     System.err.println("bench: " + failure);
                     return 1;

@@ -86,6 +86,7 @@ public final class CompareCommand implements Callable<Integer> {
         Path folder = Layout.newResults("compare");
         NodeLaunch.prepare(System.err::println);
         Report report = new Report(folder);
+        report.note("Java " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " processors");
         boolean isComplete = true;
         try {
             if (!selectsWarm()) {
