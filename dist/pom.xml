@@ -249,6 +249,9 @@
                     <user>65532:65532</user>
                     <entrypoint>
                       <arg>java</arg>
+                      <!-- First, because the options of an AOT cache replace it. -->
+                      <arg>-cp</arg>
+                      <arg>/opt/holdfast/libs/*</arg>
                       <arg>@/opt/holdfast/conf/jvm.options</arg>
                       <arg>@/opt/holdfast/conf/jvm-linux.options</arg>
                       <!-- conf/jvm-24.options, in a form that Java 17 accepts too. -->
@@ -257,8 +260,6 @@
                       <!-- `holdfast lock` needs it to pass on real-time signals. -->
                       <arg>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
                       <arg>-Dholdfast.config=/etc/holdfast/holdfast.yaml</arg>
-                      <arg>-cp</arg>
-                      <arg>/opt/holdfast/libs/*</arg>
                       <arg>io.holdfast.cli.Main</arg>
                     </entrypoint>
                     <ports>

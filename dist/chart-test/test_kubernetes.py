@@ -124,7 +124,9 @@ def load(release, name):
 
 def test_install_applies_the_values(release):
     pod = release.pods["holdfast-0"]
-    assert re.findall(r"-Xmx\w+|jvm.options", Path(f"/proc/{pod.pid()}/cmdline").read_text())[-1] == "-Xmx768m"
+    command = Path(f"/proc/{pod.pid()}/cmdline").read_text()
+    assert re.findall(r"-Xmx\w+|jvm.options", command)[-1] == "-Xmx768m"
+    assert command.index("libs/*") < command.index("jvm-linux.options"), "an AOT cache must set its own class path"
     assert release.metric(pod, r'holdfast_limit\{limit="limits.watches"\}') == 777
     budget = {"expectedPods": 3, "disruptionsAllowed": 1}.items()
     release.wait_for("the budget", lambda: budget <= release.api.get("poddisruptionbudgets/holdfast")["status"].items())

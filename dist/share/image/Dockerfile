@@ -5,8 +5,10 @@
 ARG IMAGE=holdfast:latest
 FROM ${IMAGE}
 USER 0
-RUN java -cp '/opt/holdfast/libs/*' io.holdfast.cli.Main prepare \
+# The cache fits one order of the jars. That of Java's wildcard depends on the file system of the host.
+RUN jars=$(printf '%s\n' /opt/holdfast/libs/*.jar | paste -sd :) \
+    && java -cp "$jars" io.holdfast.cli.Main prepare \
     && rm /opt/holdfast/libs/commands.aot \
-    && printf '%s\n' -XX:AOTCache=/opt/holdfast/libs/node.aot '-Xlog:aot*=off' \
+    && printf '%s\n' "--class-path=$jars" -XX:AOTCache=/opt/holdfast/libs/node.aot '-Xlog:aot*=off' \
         -Djava.library.path=/opt/holdfast/libs/node.aot.lib >>/opt/holdfast/conf/jvm-linux.options
 USER 65532:65532
