@@ -63,6 +63,17 @@ final class CommandRuns {
         return JsonFields.describe("holdfast " + line, out.toString(), facts);
     }
 
+    /** Returns the output of a command that must succeed, and records nothing. */
+    String output(String... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter errors = new StringWriter();
+        commands.setOut(new PrintWriter(out)).setErr(new PrintWriter(errors));
+        assertThat(commands.execute(arguments))
+                .as("exit code after: %s", errors)
+                .isZero();
+        return out.toString();
+    }
+
     /** Repeats a command until it succeeds, and records nothing. */
     void await(String line) {
         String[] arguments = Stream.of(line.split(" ")).map(variables).toArray(String[]::new);

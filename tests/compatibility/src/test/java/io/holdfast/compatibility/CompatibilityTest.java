@@ -38,6 +38,8 @@ class CompatibilityTest {
         parts.put("commands", Commands::describe);
         parts.put("configuration", () -> ConfigKeys.describe(folder));
         parts.put("limits", FixedLimits::describe);
+        parts.put("chart", ChartValues::describe);
+        parts.put("spring", SpringProperties::describe);
         parts.put("command-output", () -> {
             scenario = Scenario.run(folder);
             return scenario.commandOutput();
@@ -45,6 +47,7 @@ class CompatibilityTest {
         parts.put("http", () -> scenario().routes());
         parts.put("metrics", () -> scenario().metrics());
         parts.put("audit-log", () -> scenario().auditLog());
+        parts.put("dump", () -> scenario().dumpFormat());
         return Stream.concat(
                 parts.entrySet().stream()
                         .map(part -> dynamicTest(

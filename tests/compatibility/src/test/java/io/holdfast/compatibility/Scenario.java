@@ -34,6 +34,7 @@ final class Scenario {
     private final Facts audit = new Facts();
     private final Path folder;
     private String page = "";
+    private Facts dump = new Facts();
 
     private Scenario(Path folder) {
         this.folder = folder;
@@ -68,6 +69,10 @@ final class Scenario {
         return metrics.facts(page);
     }
 
+    Facts dumpFormat() {
+        return dump;
+    }
+
     Facts auditLog() {
         return audit;
     }
@@ -98,6 +103,7 @@ final class Scenario {
         }
         sessions(one);
         maintenance();
+        dump = DumpFormat.describe(commands);
         access();
         nodes.start(two.forNode("n2"));
         members();
