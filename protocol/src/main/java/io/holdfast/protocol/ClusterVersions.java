@@ -94,8 +94,20 @@ public final class ClusterVersions {
     /** Version from which the refusal of a step says so if its command to a list needs several entries. */
     public static final int LARGE_STEP_REFUSALS = 8;
 
+    /** Version from which the rate of a rate limiter can change. */
+    public static final int RATE_CHANGES = 9;
+
+    /** Version from which a dead letter names its queue, and can move back to it. */
+    public static final int REDRIVES = 9;
+
+    /** Version from which an item checks each right to an object once, and the grants that it reads count as work. */
+    public static final int SINGLE_CHECKS = 9;
+
+    /** Version from which a full history drops the events of its largest user first. */
+    public static final int FAIR_HISTORY = 9;
+
     /** Highest version that this release supports. */
-    public static final int LATEST = ANY_VALUES;
+    public static final int LATEST = FAIR_HISTORY;
 
     private ClusterVersions() {}
 

@@ -203,11 +203,14 @@ public final class Kinds implements KindRegistry {
             }
             case RATE_LIMITER -> {
                 var it = command.getRateLimiter();
-                yield write(it.getOperationCase(), it.getObject(), SMALL, context -> rateLimiter.apply(context, it));
+                Right right = it.hasSetRate() ? Right.RIGHT_MANAGE : Right.RIGHT_WRITE;
+                yield command(
+                        it.getOperationCase(), it.getObject(), right, SMALL, context -> rateLimiter.apply(context, it));
             }
             case QUEUE -> {
                 var it = command.getQueue();
                 yield write(it.getOperationCase(), it.getObject(), VARIABLE, context -> queue.apply(context, it))
+                        .alsoUsing(it.getRedrive().getDeadLetter(), Right.RIGHT_WRITE)
                         .givingBackIf(it.hasAck() || it.hasNack());
             }
             case VALUE -> {
@@ -291,7 +294,8 @@ public final class Kinds implements KindRegistry {
     static boolean isStep(Command command) {
         return switch (command.getOperationCase()) {
             case DICT, SET, VALUE, NAMESPACE, ARRAY, LIST, SEMAPHORE, EVENT, LATCH, RATE_LIMITER -> true;
-            case QUEUE -> !command.getQueue().hasGet(); // the end of the session would take back half a transaction
+            // After a get, the end of the session would take back half a transaction. A redrive may stop at any item.
+            case QUEUE -> !command.getQueue().hasGet() && !command.getQueue().hasRedrive();
             case LOCK -> !command.getLock().hasForceRelease(); // the audit log records these one by one
             case CONDITION, BARRIER, ELECTION -> false;
             case OPEN,

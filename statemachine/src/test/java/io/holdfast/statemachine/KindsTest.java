@@ -24,11 +24,14 @@ class KindsTest {
             calls(Command.getDefaultInstance(), command -> Kinds.ALL.describe((Command) command));
 
     @Test
-    void command_needsTheRightToWrite_unlessItForcesARelease() {
+    void command_needsTheRightToWrite_unlessItForcesAReleaseOrSetsARate() {
         assertThat(commands)
                 .allSatisfy((name, call) -> assertThat(call.uses())
                         .containsExactly(new Call.Use(
-                                OBJECT, name.equals("lock.force_release") ? Right.RIGHT_MANAGE : Right.RIGHT_WRITE)));
+                                OBJECT,
+                                name.matches("lock.force_release|rate_limiter.set_rate")
+                                        ? Right.RIGHT_MANAGE
+                                        : Right.RIGHT_WRITE)));
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.holdfast.statemachine.access;
 import io.holdfast.protocol.v1.Right;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Description of a command or a query. It depends on the message alone, so the gateway and the state machine of each
@@ -39,6 +40,16 @@ public record Call<C, R>(
     /** Returns this call, marked as one that may give back if the condition is true. */
     public Call<C, R> givingBackIf(boolean condition) {
         return condition ? new Call<>(operation, uses, resultSize, true, machine) : this;
+    }
+
+    /** Returns this call with a further object, unless the id is 0. */
+    public Call<C, R> alsoUsing(long object, Right right) {
+        if (object == 0) {
+            return this;
+        }
+        List<Use> all =
+                Stream.concat(uses.stream(), Stream.of(new Use(object, right))).toList();
+        return new Call<>(operation, all, resultSize, mayGiveBack, machine);
     }
 
     /** Returns the id of the first object; 0 if the call uses none. */

@@ -50,6 +50,11 @@ public interface KindMachine {
         return parameters;
     }
 
+    /** Returns whether an open succeeds although it names other persistent parameters than the object has. */
+    default boolean opensWithOther(ApplyContext context, ObjectId object, Parameters requested) {
+        return false;
+    }
+
     /** Returns the object that a new object with these parameters changes, so that its creator needs rights; or 0. */
     default long partnerOf(Parameters parameters) {
         return 0;

@@ -199,7 +199,8 @@ public final class ObjectRegistry {
                             + ". Use another name, or delete the object first.");
         }
         Parameters requested = persistent(kind, parameters);
-        if (!row.getParameters().equals(requested)) {
+        if (!row.getParameters().equals(requested)
+                && !context.machine(kind).opensWithOther(context, object, requested)) {
             return CommandOutcome.refused(
                     RefusalCode.OBJECT_MISMATCH,
                     "The " + text(kind) + " '" + name + "' has "

@@ -116,7 +116,9 @@ public final class UsageLedger {
                             : transaction.getOtherwiseList())
                     .stream().allMatch(step -> step.hasQuery() || onlyMoves(step.getCommand(), outcome));
         }
-        return command.hasQueue() && !command.getQueue().hasPut();
+        return command.hasQueue()
+                && !command.getQueue().hasPut()
+                && !command.getQueue().hasRedrive();
     }
 
     private List<Replacement> changes() {

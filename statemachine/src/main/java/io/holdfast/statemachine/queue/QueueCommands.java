@@ -44,6 +44,7 @@ final class QueueCommands {
             case CANCEL_DELAYED ->
                 CommandOutcome.decided(
                         queue.delays().cancel(command.getCancelDelayed().getTicket()));
+            case REDRIVE -> DeadLetters.redrive(queue, command.getRedrive());
             case CLEAR -> clear(queue);
             case SHUTDOWN -> shutDown(queue, command.getShutdown().getImmediate());
             case OPERATION_NOT_SET -> CommandOutcome.unsupported();

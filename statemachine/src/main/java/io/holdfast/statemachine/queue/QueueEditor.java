@@ -158,9 +158,15 @@ final class QueueEditor {
 
     /** Adds values, whose references are counted already, at the end of the queue. */
     void append(List<Value> values) {
+        append(values, 0);
+    }
+
+    private void append(List<Value> values, long origin) {
         for (Value value : values) {
             row.setLastOrder(row.getLastOrder() + 1);
-            insert(row.getLastOrder(), QueueItemRow.newBuilder().setValue(value).build());
+            insert(
+                    row.getLastOrder(),
+                    QueueItemRow.newBuilder().setValue(value).setOrigin(origin).build());
         }
         row.setUnfinished(row.getUnfinished() + values.size());
     }
@@ -376,7 +382,7 @@ final class QueueEditor {
         QueueEditor deadLetter = new QueueEditor(context, id, context.rows().require(Tables.QUEUES, key(id)), released);
         if (deadLetter.row.getState() != State.CLOSED) {
             context.access().storeIn(id, Objects.requireNonNull(deadLetters.get()), () -> deadLetter.retain(value));
-            deadLetter.append(List.of(value));
+            deadLetter.append(List.of(value), context.version() >= ClusterVersions.REDRIVES ? object.value() : 0);
             deadLetter.waits.serve();
             deadLetter.write();
         }

@@ -17,16 +17,20 @@ import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
+import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.ParameterText;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.BucketRow;
 import io.holdfast.statemachine.rows.BucketTimerRow;
+import io.holdfast.statemachine.rows.ObjectRow;
+import io.holdfast.statemachine.rows.RateChange;
 import io.holdfast.statemachine.rows.RateLimiterRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +55,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
     private static final long SECOND_NANOS = 1_000_000_000;
 
     /** Bound of all times, which keeps their sums far from an overflow. */
-    private static final long MAX_NANOS = Limits.LIMITER_DAYS * 86_400 * SECOND_NANOS;
+    static final long MAX_NANOS = Limits.LIMITER_DAYS * 86_400 * SECOND_NANOS;
 
     public RateLimiterMachine() {
         super(Kind.KIND_RATE_LIMITER, RATE_LIMITERS, RateLimiterCommand::getObject);
@@ -70,8 +74,34 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
                 CommandOutcome invalid = refusal(limiter, command.getReserve());
                 yield invalid != null ? invalid : reserve(context, object, limiter, command.getReserve());
             }
+            case SET_RATE -> setRate(context, object, limiter, command.getSetRate());
             case OPERATION_NOT_SET -> CommandOutcome.unsupported();
         };
+    }
+
+    private CommandOutcome setRate(
+            ApplyContext context, ObjectId object, RateLimiterRow limiter, RateLimiterParameters rate) {
+        if (context.version() < ClusterVersions.RATE_CHANGES) {
+            return CommandOutcome.unsupported();
+        }
+        CommandOutcome invalid = rateRefusal(rate);
+        if (invalid != null) {
+            return invalid;
+        }
+        RateChange change = new RefillMeter(limiter).change(context.revision(), context.now(), rate.getBurst());
+        write(context, object, withRate(limiter.toBuilder().setChange(change), rate));
+        ObjectRow.Builder row = ObjectRegistry.require(context.rows(), object).toBuilder();
+        row.getParametersBuilder().setRateLimiter(rate);
+        context.write(Tables.OBJECTS, object, row.build());
+        return CommandOutcome.acknowledged();
+    }
+
+    /** Programs that name an earlier rate must still start after a change, and must not undo it. */
+    @Override
+    public boolean opensWithOther(ApplyContext context, ObjectId object, Parameters requested) {
+        return context.version() >= ClusterVersions.RATE_CHANGES
+                && require(context.rows(), object).hasChange()
+                && rateRefusal(requested.getRateLimiter()) == null;
     }
 
     private static @Nullable CommandOutcome refusal(RateLimiterRow limiter, RateLimiterReserve command) {
@@ -94,7 +124,8 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
             ApplyContext context, ObjectId object, RateLimiterRow limiter, RateLimiterReserve command) {
         Key key = Tables.BUCKETS.key(object.value(), command.getKey());
         BucketRow bucket = context.rows().get(Tables.BUCKETS, key);
-        long before = bucket == null ? 0 : Math.max(0, bucket.getFullAt() - context.now());
+        RefillMeter meter = new RefillMeter(limiter);
+        long before = bucket == null ? 0 : Math.max(0, meter.fullAt(bucket) - context.now());
         long after = before + command.getPermits() * limiter.getInterval();
         long delay = Math.max(0, after - limiter.getBurst() * limiter.getInterval());
         if (command.hasMaxDelayNanos() && Long.compareUnsigned(delay, command.getMaxDelayNanos()) > 0) {
@@ -113,11 +144,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
                             + " Try again later, or use several rate limiters.");
         }
         long fullAt = context.now() + after;
-        context.rows()
-                .upsert(
-                        Tables.BUCKETS,
-                        key,
-                        BucketRow.newBuilder().setFullAt(fullAt).build());
+        context.rows().upsert(Tables.BUCKETS, key, meter.bucket(fullAt));
         if (bucket == null) {
             arm(context, object, context.revision(), command.getKey(), deadline(limiter, fullAt));
             write(
@@ -158,7 +185,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
         Key timer = BUCKET_TIMERS.key(object.value(), ticket);
         String name = context.rows().require(BUCKET_TIMERS, timer).getKey();
         Key bucket = Tables.BUCKETS.key(object.value(), name);
-        long fullAt = context.rows().require(Tables.BUCKETS, bucket).getFullAt();
+        long fullAt = new RefillMeter(limiter).fullAt(context.rows().require(Tables.BUCKETS, bucket));
         if (fullAt > context.now()) {
             arm(context, object, ticket, name, deadline(limiter, fullAt));
         } else {
@@ -173,7 +200,14 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
 
     @Override
     public @Nullable CommandOutcome create(ApplyContext context, ObjectId object, Parameters parameters) {
-        RateLimiterParameters rate = parameters.getRateLimiter();
+        CommandOutcome invalid = rateRefusal(parameters.getRateLimiter());
+        if (invalid == null) {
+            insert(context, object, withRate(RateLimiterRow.newBuilder(), parameters.getRateLimiter()));
+        }
+        return invalid;
+    }
+
+    private static @Nullable CommandOutcome rateRefusal(RateLimiterParameters rate) {
         long period = rate.getPeriodNanos();
         if (rate.getPermits() < 1
                 || period < rate.getPermits()
@@ -186,13 +220,15 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
                             + " nanosecond, and a burst of 1 to " + Integer.MAX_VALUE + " permits. The period and the"
                             + " time to fill a bucket can have at most " + Limits.LIMITER_DAYS + " days.");
         }
-        RateLimiterRow row = RateLimiterRow.newBuilder()
-                .setInterval(divideUp(period, rate.getPermits())) // rounded up, so that the rate is never exceeded
+        return null;
+    }
+
+    private static RateLimiterRow withRate(RateLimiterRow.Builder row, RateLimiterParameters rate) {
+        long period = rate.getPeriodNanos();
+        return row.setInterval(divideUp(period, rate.getPermits())) // rounded up, so that the rate is never exceeded
                 .setBurst(rate.getBurst())
                 .setGranularity(Math.min(period, SECOND_NANOS))
                 .build();
-        insert(context, object, row);
-        return null;
     }
 
     @Override
@@ -231,5 +267,25 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
     protected void inspect(
             ReadContext context, ObjectId object, RateLimiterRow limiter, Inspection.Builder inspection) {
         inspection.setRateLimiter(RateLimiterInspection.newBuilder().setKeys(limiter.getBuckets()));
+    }
+
+    /**
+     * State of a bucket.
+     *
+     * @param permits the whole permits that it has; negative if later ones are reserved
+     */
+    public record Bucket(String key, long permits, long nanosUntilFull) {}
+
+    /** Returns the first stored buckets of an existing limiter, from a key on. */
+    public static List<Bucket> buckets(ReadContext context, long object, String from, int limit) {
+        RateLimiterRow limiter = context.view().require(RATE_LIMITERS, RATE_LIMITERS.key(object));
+        Key end = Tables.BUCKETS.key(object).afterPrefix();
+        List<Bucket> buckets = new ArrayList<>();
+        for (var stored : context.view().scan(Tables.BUCKETS, Tables.BUCKETS.key(object, from), end, limit)) {
+            long nanos = Math.max(0, new RefillMeter(limiter).fullAt(stored.row()) - context.now());
+            buckets.add(new Bucket(
+                    stored.key().text(1), limiter.getBurst() - divideUp(nanos, limiter.getInterval()), nanos));
+        }
+        return buckets;
     }
 }

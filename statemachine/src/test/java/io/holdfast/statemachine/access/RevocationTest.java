@@ -71,6 +71,24 @@ class RevocationTest {
                 """);
     }
 
+    @Test
+    void redrive_needsBothQueues_andKeepsTheObjectsInItsItems() {
+        begin();
+        run(
+                "b open b/Q queue",
+                "a open a/Q queue deliveries 1 dead b/Q",
+                "b create X dict",
+                "b queue.put b/Q @X",
+                "b drop X");
+
+        script.play("b queue.redrive a/Q b/Q 1 | b PERMISSION_DENIED\nc queue.redrive a/Q b/Q 1 | c PERMISSION_DENIED");
+        script.play("a queue.redrive a/Q b/Q 1 | a moved 1");
+
+        assertThat(users("X")).contains("a", "c");
+        root.revoke("a", OF_B);
+        assertThat(users("X")).doesNotContain("a", "c");
+    }
+
     // Copies of references.
 
     @ParameterizedTest

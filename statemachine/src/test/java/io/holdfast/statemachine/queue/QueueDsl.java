@@ -14,6 +14,7 @@ import io.holdfast.protocol.v1.QueueJoin;
 import io.holdfast.protocol.v1.QueueNack;
 import io.holdfast.protocol.v1.QueueParameters;
 import io.holdfast.protocol.v1.QueuePut;
+import io.holdfast.protocol.v1.QueueRedrive;
 import io.holdfast.protocol.v1.QueueRemove;
 import io.holdfast.protocol.v1.QueueRemoveItem;
 import io.holdfast.protocol.v1.QueueReply;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * [within time]}, {@code queue.receive Q [n] [within time]}, {@code queue.ack Q id,id}, {@code queue.nack Q id,id},
  * {@code queue.done Q n}, {@code queue.join Q [within time]}, {@code queue.remove Q v}, {@code queue.removeItem Q id},
  * {@code queue.clear Q}, {@code queue.shutdown Q [now]}, {@code queue.cancel Q ticket}; {@code delay 5s} at the end of
- * a put or nack.
+ * a put or nack; {@code queue.redrive Q D max}.
  *
  * <p>Items are reported as {@code got v v}; one that was delivered as {@code id:v*times}.
  */
@@ -82,6 +83,13 @@ public final class QueueDsl implements KindDsl {
             case "remove" -> remove(object, script.value(rest.get(0)));
             case "removeItem" -> removeItem(object, first(rest));
             case "cancel" -> cancelDelayed(object, first(rest));
+            case "redrive" ->
+                redrive(
+                        object,
+                        QueueRedrive.newBuilder()
+                                .setDeadLetter(script.object(rest.get(0)).value())
+                                .setMax(Long.parseLong(rest.get(1)))
+                                .build());
             case "clear" -> clear(object);
             case "shutdown" -> shutdown(object, rest.contains("now"));
             default -> throw new IllegalArgumentException(verb);
@@ -103,6 +111,9 @@ public final class QueueDsl implements KindDsl {
         QueueReply queue = reply.getQueue();
         if (queue.hasTicket()) {
             return "ticket " + queue.getTicket();
+        }
+        if (queue.hasRedriven()) {
+            return "moved " + queue.getRedriven().getMoved();
         }
         if (queue.hasRemoved()) {
             return queue.getRemoved().getDone() ? "removed" : "not";
@@ -194,6 +205,10 @@ public final class QueueDsl implements KindDsl {
                 queue,
                 QueueCommand.newBuilder()
                         .setCancelDelayed(QueueCancelDelayed.newBuilder().setTicket(ticket)));
+    }
+
+    public static Command.Builder redrive(ObjectId queue, QueueRedrive redrive) {
+        return of(queue, QueueCommand.newBuilder().setRedrive(redrive));
     }
 
     public static Command.Builder clear(ObjectId queue) {

@@ -82,6 +82,7 @@ final class QueueModel extends QueueState {
                 settle(world);
                 world.decided(was);
             }
+            case REDRIVE -> throw new AssertionError("no generator sends a redrive");
             case CLEAR -> clear(world);
             case SHUTDOWN -> shutdown(world, operation.getShutdown().getImmediate());
             case OPERATION_NOT_SET -> world.refused(RefusalCode.UNSUPPORTED);

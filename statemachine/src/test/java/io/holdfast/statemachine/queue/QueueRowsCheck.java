@@ -67,7 +67,7 @@ final class QueueRowsCheck {
                 out);
         boolean isSwept = view.scan(Tables.SWEEPS, Tables.SWEEPS.key(), 1).isEmpty();
         if (isSwept || !row.getCondemned()) { // otherwise later entries remove the deliveries
-            consumers(view, model.id, out);
+            consumers(view, model.id, row.getDeliveries(), out);
         }
         waiters(view, model, row, world);
         model.delayed.check(view, row);
@@ -111,13 +111,18 @@ final class QueueRowsCheck {
         return new QueueState.Item(row.getValue(), row.getDeliveries());
     }
 
-    private static void consumers(View view, long queue, Map<Long, Map<Long, QueueState.Item>> out) {
+    private static void consumers(View view, long queue, long deliveries, Map<Long, Map<Long, QueueState.Item>> out) {
         List<View.Row<QueueConsumerRow>> rows =
                 view.scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(queue), Integer.MAX_VALUE);
         unless(
                 rows.size() == out.size()
                         && rows.stream()
-                                .allMatch(row -> isRight(row, out.get(row.key().number(1)))),
+                                .allMatch(row -> isRight(row, out.get(row.key().number(1)))
+                                        && row.row().getBytes()
+                                                == bytes(
+                                                        view,
+                                                        deliveries,
+                                                        row.key().number(1))),
                 Invariant.CONSISTENT_ROWS,
                 "consumers of queue %s are %s, and out are %s",
                 queue,
@@ -128,19 +133,15 @@ final class QueueRowsCheck {
     private static boolean isRight(View.Row<QueueConsumerRow> row, @Nullable Map<Long, QueueState.Item> own) {
         return own != null
                 && row.row().getCount() == own.size()
-                && row.row().getHead() <= Collections.min(own.keySet())
-                && row.row().getBytes()
-                        == own.values().stream()
-                                .mapToLong(QueueRowsCheck::bytes)
-                                .sum();
+                && row.row().getHead() <= Collections.min(own.keySet());
     }
 
-    private static long bytes(QueueState.Item item) {
-        return QueueItemRow.newBuilder()
-                .setValue(item.value())
-                .setDeliveries(item.deliveries())
-                .build()
-                .getSerializedSize();
+    private static long bytes(View view, long deliveries, long session) {
+        return view
+                .scan(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(deliveries, session), Integer.MAX_VALUE)
+                .stream()
+                .mapToLong(item -> item.row().getSerializedSize())
+                .sum();
     }
 
     static boolean areGone(View view, QueueState model) {

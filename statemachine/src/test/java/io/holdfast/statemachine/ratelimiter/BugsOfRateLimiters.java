@@ -18,8 +18,14 @@ final class BugsOfRateLimiters {
                         "a rate limiter lets an idle bucket overflow",
                         Invariant.SEMANTICS,
                         MACHINE,
-                        "Math.max(0, bucket.getFullAt() - context.now())",
-                        "bucket.getFullAt() - context.now()"),
+                        "Math.max(0, meter.fullAt(bucket) - context.now())",
+                        "meter.fullAt(bucket) - context.now()"),
+                SeededBug.of(
+                        "a rate limiter refills its buckets at the old rate",
+                        Set.of(Invariant.SEMANTICS, Invariant.TIMERS, Invariant.CONSISTENT_ROWS),
+                        "ratelimiter/RefillMeter.java",
+                        "bucket.getChange() == change.getRevision()",
+                        "true"),
                 SeededBug.of(
                         "a rate limiter rounds its interval down",
                         Set.of(Invariant.SEMANTICS, Invariant.TIMERS),

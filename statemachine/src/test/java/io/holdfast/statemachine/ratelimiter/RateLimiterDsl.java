@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Script commands: {@code open R rate_limiter PERMITS PERIOD BURST}, {@code rate_limiter.reserve R KEY PERMITS
- * [max delay]}. The replies are {@code in 100ms left 0}, and {@code not before 100ms left 0}.
+ * [max delay]}, {@code rate_limiter.setRate R PERMITS PERIOD BURST}.
+ * The replies are {@code in 100ms left 0}, and {@code not before 100ms left 0}.
  */
 public final class RateLimiterDsl implements KindDsl {
     @Override
@@ -29,6 +30,9 @@ public final class RateLimiterDsl implements KindDsl {
 
     @Override
     public Command.Builder command(Script script, String verb, ObjectId object, List<String> words) {
+        if (verb.equals("setRate")) {
+            return setRate(object.value(), parameters(script, words));
+        }
         if (!verb.equals("reserve")) {
             throw new IllegalArgumentException(verb);
         }
@@ -63,5 +67,11 @@ public final class RateLimiterDsl implements KindDsl {
         return Command.newBuilder()
                 .setRateLimiter(
                         RateLimiterCommand.newBuilder().setObject(limiter).setReserve(reserve));
+    }
+
+    static Command.Builder setRate(long limiter, Parameters rate) {
+        return Command.newBuilder()
+                .setRateLimiter(
+                        RateLimiterCommand.newBuilder().setObject(limiter).setSetRate(rate.getRateLimiter()));
     }
 }

@@ -41,13 +41,24 @@ public final class RateLimiterGenerator implements KindGenerator {
     @Override
     public Command.Builder command(SeededRandom random, long object, long session, WorldModel world) {
         Long maxDelay = random.oneIn(3) ? null : (Long) (random.below(3) * 40L);
-        return RateLimiterDsl.reserve(object, random.pick(KEYS), random.oneIn(2) ? 1 : random.below(5), maxDelay);
+        String key = random.pick(KEYS);
+        int permits = random.oneIn(2) ? 1 : random.below(5);
+        return permits == 4
+                ? RateLimiterDsl.setRate(
+                        object, RateLimiterDsl.rate(3, maxDelay == null ? 400 : 70 + maxDelay, KEYS.indexOf(key)))
+                : RateLimiterDsl.reserve(object, key, permits, maxDelay);
     }
 
     @Override
     public void appendRare(RareOperations rare) {
         long limiter = rare.open("rare/limiter", "rate_limiter { permits: 1 period_nanos: 86400000000000 burst: 2 }");
         rare.done("rate_limiter { object: " + limiter + " reserve { key: 'key' permits: 1 max_delay_nanos: 1 } }");
+        for (int burst : List.of(5, 1)) {
+            rare.done("rate_limiter { object: " + limiter + " set_rate { permits: 7 period_nanos: 9000000000 burst: "
+                    + burst + " } }");
+            rare.done("rate_limiter { object: " + limiter + " reserve { key: 'key' permits: " + burst + " } }");
+        }
+        rare.open("rare/limiter", "rate_limiter { permits: 1 period_nanos: 1 burst: 1 }");
     }
 
     @Override

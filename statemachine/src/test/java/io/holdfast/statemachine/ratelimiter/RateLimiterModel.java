@@ -3,6 +3,7 @@ package io.holdfast.statemachine.ratelimiter;
 
 import static io.holdfast.statemachine.world.Violation.unless;
 
+import io.holdfast.protocol.v1.Acknowledged;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.InspectQuery;
@@ -27,33 +28,70 @@ import java.util.TreeMap;
 
 /** Model of a rate limiter. It refills its buckets, which the machine never does. */
 final class RateLimiterModel extends ObjectModel {
-    private final long period;
-    /** Price of a permit, in nanoseconds of refilling. */
-    private final long price;
+    /** Less than any fraction of a nanosecond that a change of the rate leaves, and more than its error. */
+    private static final double ERROR = 1e-9;
 
-    private final long capacity;
+    private long period;
+    /** Price of a permit, in nanoseconds of refilling. */
+    private long price;
+
+    private long capacity;
+    private boolean isChanged;
     private final Map<String, Bucket> buckets = new TreeMap<>();
     /** Keys that have a row, by the ticket of their timer. */
     private final Map<Long, String> stored = new TreeMap<>();
 
     /** Content of a bucket at a time, in nanoseconds of refilling. It is negative after a reservation with a delay. */
-    private record Bucket(long content, long at) {}
+    private record Bucket(double content, long at) {}
 
     RateLimiterModel(long id, Parameters parameters) {
         super(id, Kind.KIND_RATE_LIMITER, parameters);
-        RateLimiterParameters rate = parameters.getRateLimiter();
+        use(parameters.getRateLimiter());
+    }
+
+    private void use(RateLimiterParameters rate) {
         period = rate.getPeriodNanos();
         price = (long) Math.ceil((double) period / rate.getPermits());
         capacity = price * rate.getBurst();
     }
 
+    /** Converts each bucket at once, which the machine never does. */
+    private void setRate(WorldModel world, RateLimiterParameters rate) {
+        if (rate.getBurst() == 0) {
+            world.refused(RefusalCode.INVALID_ARGUMENT);
+            return;
+        }
+        long added = Math.max(0, rate.getBurst() - capacity / price);
+        Map<String, Double> permits = new TreeMap<>();
+        buckets.keySet().forEach(key -> permits.put(key, exactContent(key, world) / price + added));
+        use(rate);
+        permits.forEach((key, count) -> buckets.put(key, new Bucket(count * price, world.now())));
+        isChanged = true;
+        world.done(Reply.newBuilder().setAcknowledged(Acknowledged.getDefaultInstance()));
+    }
+
+    @Override
+    public boolean opensWithOther(Parameters requested) {
+        return isChanged && requested.getRateLimiter().getBurst() > 0;
+    }
+
     private long content(String key, WorldModel world) {
+        return (long) Math.floor(exactContent(key, world) + ERROR);
+    }
+
+    private double exactContent(String key, WorldModel world) {
         Bucket bucket = buckets.get(key);
-        return bucket == null ? capacity : Math.min(capacity, bucket.content() + world.now() - bucket.at());
+        return bucket == null
+                ? capacity
+                : Math.min((double) capacity, bucket.content() + (double) (world.now() - bucket.at()));
     }
 
     @Override
     public void apply(WorldModel world, Command command) {
+        if (command.getRateLimiter().hasSetRate()) {
+            setRate(world, command.getRateLimiter().getSetRate());
+            return;
+        }
         RateLimiterReserve reserve = command.getRateLimiter().getReserve();
         String key = reserve.getKey();
         long cost = reserve.getPermits() * price;
@@ -64,7 +102,7 @@ final class RateLimiterModel extends ObjectModel {
         long delay = Math.max(0, cost - content(key, world));
         boolean isReserved = !reserve.hasMaxDelayNanos() || delay <= reserve.getMaxDelayNanos();
         if (isReserved) {
-            buckets.put(key, new Bucket(content(key, world) - cost, world.now()));
+            buckets.put(key, new Bucket((double) (content(key, world) - cost), world.now()));
         }
         long revision = world.done(Reply.newBuilder()
                 .setRateLimiter(RateLimiterReply.newBuilder()

@@ -89,9 +89,10 @@ final class ObjectLifecycle {
 
     private void reopen(ObjectModel bound, Kind kind, KindGenerator generator, OpenObject open) {
         if (bound.kind == kind
-                && generator
-                        .persistentParameters(open.getParameters())
-                        .equals(generator.persistentParameters(bound.parameters))) {
+                && (bound.opensWithOther(open.getParameters())
+                        || generator
+                                .persistentParameters(open.getParameters())
+                                .equals(generator.persistentParameters(bound.parameters)))) {
             world.done(CommonReplies.opened(bound.id, false));
         } else {
             world.refused(RefusalCode.OBJECT_MISMATCH);

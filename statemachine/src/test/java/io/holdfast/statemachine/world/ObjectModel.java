@@ -37,6 +37,11 @@ public abstract class ObjectModel {
         this.parameters = parameters;
     }
 
+    /** Returns whether an open succeeds with other parameters than those of the creation. */
+    public boolean opensWithOther(Parameters requested) {
+        return false;
+    }
+
     /** Returns the name; an empty string if there is none. */
     public String name() {
         return name == null ? "" : name;

@@ -108,6 +108,7 @@ public final class RareOperations {
         done(queue + " task_done { count: 1 } }");
         done(queue + " remove { value { integer: 1 } after: " + (first + 3) + " } }");
         done(queue + " remove_item { id: " + (first + 3) + " } }");
+        done(queue + " redrive { max: 1 dead_letter: " + dead + " after: 1 through: " + Long.MAX_VALUE + " } }");
         done(queue + " clear {} }");
         done(queue + " join { timeout_nanos: 0 owner_tag: 1 } }");
         done(queue + " shutdown { immediate: true } }");
