@@ -8,9 +8,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from holdfast._codec import keys, model, pickles
+from holdfast._codec.writer import Writer
 from holdfast._core import pb
 from holdfast.errors import DecodingError
 
+_COLLECTIONS = frozenset([dict, *model.FLAVORS])
 _ORIGINAL = b"py"  # other languages may use Value.original too
 
 
@@ -25,25 +27,49 @@ class Codec:
     With `pickles`, an object with any part outside the shared model becomes one pickle. A `faithful` codec behaves
     like the standard manager: it keeps the identity of shared parts, and raises the errors of unpickling unchanged.
     `to_reference` returns None unless its argument is a shared object, and may be called twice for it.
-    `from_reference` is called once for each reference of a value.
+    `from_reference` is called once for each reference of a value. `prefers_pickles` also pickles each collection that
+    is not a key, which is much faster for a large one.
     """
 
     pickles: bool = False
     faithful: bool = False
     to_reference: model.ToReference | None = None
     from_reference: model.FromReference = _no_object
+    prefers_pickles: bool = False
 
     def encode(self, obj: Any) -> pb.Value:
         """Returns the value for an object. Raises TypeError if it needs a pickle that is not allowed."""
+        if self.prefers_pickles and type(obj) in _COLLECTIONS:
+            return pickles.write(obj, self.to_reference)
+        return self.encode_exact_key(obj)
+
+    def encode_exact_key(self, obj: Any) -> pb.Value:
+        """Returns the value for an object, and ignores `prefers_pickles`."""
+        if type(obj) is bytes:
+            return pb.Value(binary=obj)
+        if type(obj) is str and obj.isascii():
+            return pb.Value(text=obj)
+        return (
+            pb.Value.FromString(plain)
+            if (plain := self._plain(obj)) is not None
+            else pickles.write(obj, self.to_reference)
+        )
+
+    def serialize(self, obj: Any) -> bytes:
+        """Returns the bytes of `encode`."""
+        plain = None if self.prefers_pickles and type(obj) in _COLLECTIONS else self._plain(obj)
+        return bytes(pickles.write(obj, self.to_reference).SerializeToString()) if plain is None else plain
+
+    def _plain(self, obj: Any) -> bytes | None:
         try:
-            return model.Writer(self.to_reference, self.faithful).write(obj, pb.Value())
+            return Writer(self.to_reference, self.faithful).write(obj)
         except model.NotPlainError as part:
             if not self.pickles:
                 raise TypeError(
                     f"The value has {part}, which only a pickle can store. Convert it to plain values, or create the "
                     "client with pickle=True."
                 ) from None
-        return pickles.write(obj, self.to_reference)
+        return None
 
     def encode_all(self, objects: Iterable[Any], values: Any) -> None:
         """Appends to a repeated field. It writes strings in place, which saves most of the time of a large batch."""
@@ -57,7 +83,7 @@ class Codec:
 
     def encode_key(self, obj: Any) -> pb.Value:
         """Returns a key with Python's equality. Raises TypeError if it is unhashable or contains a shared object."""
-        original = self.encode(obj)
+        original = self.encode_exact_key(obj)
         if type(obj) in (str, int, bytes) and not original.HasField("opaque"):
             return original
         hash(obj)

@@ -22,6 +22,7 @@ from pathlib import PurePath, PureWindowsPath
 from typing import Any
 
 from holdfast._codec import model, pickles, texts
+from holdfast._codec.writer import Writer
 from holdfast._core import pb
 
 CODEC = "python-key"
@@ -150,7 +151,7 @@ def _name(definition: Any) -> str:
 
 
 def _plain(obj: Any) -> pb.Value:
-    return model.Writer().write(obj, pb.Value(), in_key=True)
+    return pb.Value.FromString(Writer().write(obj, in_key=True))
 
 
 def _list(elements: list[pb.Value], flavor: int) -> pb.Value:

@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -18,13 +17,13 @@ MAX_BYTES = 1 << 20
 ToReference = Callable[[Any], "pb.Reference | None"]
 FromReference = Callable[["pb.Reference"], Any]
 
-_FLAVORS: dict[type, int] = {
+FLAVORS: dict[type, int] = {
     list: pb.ListValue.LIST,
     tuple: pb.ListValue.TUPLE,
     set: pb.ListValue.SET,
     frozenset: pb.ListValue.FROZEN_SET,
 }
-_COLLECTIONS = {flavor: kind for kind, flavor in _FLAVORS.items()}
+_COLLECTIONS = {flavor: kind for kind, flavor in FLAVORS.items()}
 _SCALARS = frozenset(["boolean", "integer", "real", "text", "binary"])
 
 
@@ -85,99 +84,6 @@ def in_order(values: Iterable[pb.Value]) -> list[pb.Value]:
     return sorted(values, key=lambda value: value.SerializeToString())
 
 
-class Writer:
-    """Writes one object. A faithful writer also refuses an object whose shared parts the model would copy."""
-
-    __slots__ = ("_bytes", "_faithful", "_parts", "_seen", "_to_reference")
-
-    def __init__(self, to_reference: ToReference | None = None, faithful: bool = False) -> None:
-        self._to_reference = to_reference
-        self._faithful = faithful
-        self._seen: set[int] = set()
-        self._parts = self._bytes = 0
-
-    def write(self, obj: Any, out: pb.Value, depth: int = 1, in_key: bool = False) -> pb.Value:
-        """Fills the empty message `out`, and returns it. Raises NotPlainError."""
-        kind = type(obj)
-        if kind is str or kind is bytes:
-            self._string(obj, out, depth)
-        elif kind is int:
-            bits = (~obj if obj < 0 else obj).bit_length()
-            if bits < 64:
-                out.integer = obj
-            else:
-                out.big_integer = obj.to_bytes(bits // 8 + 1, "big", signed=True)
-        elif kind is float:
-            if in_key and math.isnan(obj):
-                raise NotPlainError("NaN in a key")
-            out.real = obj
-        elif kind is bool:
-            out.boolean = obj
-        elif obj is None:
-            out.null = pb.NULL_VALUE
-        elif kind is dict or kind in _FLAVORS:
-            self._admit(obj, depth)
-            self._collection(obj, out, depth + 1, in_key)
-        else:
-            self._other(obj, out, in_key)
-        return out
-
-    def _string(self, obj: str | bytes, out: pb.Value, depth: int) -> None:
-        self._bytes += len(obj)
-        if self._faithful and depth > 1 and self._bytes > MAX_BYTES:  # a pickle has a repeated string only once
-            raise NotPlainError(f"more than {MAX_BYTES} bytes")
-        if isinstance(obj, bytes):
-            out.binary = obj
-        elif is_unicode(obj):
-            out.text = obj
-        else:
-            raise NotPlainError("text with a lone surrogate")
-
-    def _admit(self, obj: Any, depth: int) -> None:
-        if obj and depth == MAX_DEPTH:
-            raise NotPlainError(f"a cycle, or more than {MAX_DEPTH} levels")
-        self._parts += len(obj) * (2 if type(obj) is dict else 1)
-        if self._parts > MAX_PARTS:
-            raise NotPlainError(f"more than {MAX_PARTS} parts")
-        if self._faithful and type(obj) in (list, dict, set):
-            if id(obj) in self._seen:
-                raise NotPlainError("a mutable part that occurs twice")
-            self._seen.add(id(obj))
-
-    def _collection(self, obj: Any, out: pb.Value, depth: int, in_key: bool) -> None:
-        if type(obj) is dict:
-            out.map.SetInParent()
-            for key, value in obj.items():
-                entry = out.map.entries.add()
-                self.write(key, entry.key, depth, True)
-                self.write(value, entry.value, depth, in_key)
-            return
-        out.list.SetInParent()
-        out.list.flavor = _FLAVORS[type(obj)]
-        elements = out.list.elements
-        if isinstance(obj, set | frozenset):
-            elements.extend(in_order(self.write(each, pb.Value(), depth, in_key) for each in obj))
-        else:
-            for each in obj:
-                self.write(each, elements.add(), depth, in_key)
-
-    def _other(self, obj: Any, out: pb.Value, in_key: bool) -> None:
-        if type(obj) is Opaque and not obj.codec:
-            out.ParseFromString(obj.payload)
-        elif type(obj) is Opaque:
-            ids = [pb.Reference(object=each) for each in obj.references]
-            out.opaque.CopyFrom(
-                pb.Opaque(codec=obj.codec, payload=obj.payload, references=ids, canonical=obj.canonical)
-            )
-        elif text := texts.write(obj):
-            payload = pb.Value(text=text[1]).SerializeToString()
-            out.opaque.CopyFrom(pb.Opaque(codec=text[0], payload=payload, canonical=in_key))
-        elif not in_key and self._to_reference and (found := self._to_reference(obj)) is not None:
-            out.reference.CopyFrom(found)
-        else:
-            raise NotPlainError(f"an object of the type {type(obj).__qualname__}")
-
-
 def is_unicode(text: str) -> bool:
     """Returns whether UTF-8 can represent the text."""
     try:
@@ -191,25 +97,36 @@ def read(value: pb.Value, other: Callable[[pb.Value], Any], hashable: bool = Fal
     kind = value.WhichOneof("kind")
     if kind in _SCALARS:
         return getattr(value, kind)
+    if kind == "map":  # Python has no hashable dict
+        return Opaque.of(value) if hashable else _read_map(value.map.entries[:], other)
+    if kind == "list":
+        listed = value.list
+        collection = _COLLECTIONS.get(listed.flavor, list)
+        is_set = collection is set or collection is frozenset
+        if hashable:
+            collection = frozenset if is_set else tuple
+        elements = [
+            getattr(each, kind)
+            if (kind := each.WhichOneof("kind")) in _SCALARS
+            else read(each, other, hashable or is_set)
+            for each in listed.elements[:]  # an iterator of protobuf ends with a costly exception
+        ]
+        return elements if collection is list else complete(collection(elements), len(elements))
     if kind == "null":
         return None
     if kind == "big_integer":
         return int.from_bytes(value.big_integer, "big", signed=True)
-    if kind == "list":
-        collection = _COLLECTIONS.get(value.list.flavor, list)
-        is_set = collection in (set, frozenset)
-        if hashable:
-            collection = frozenset if is_set else tuple
-        elements = [read(each, other, hashable or is_set) for each in value.list.elements]
-        return complete(collection(elements), len(elements))
-    if kind == "map":
-        if hashable:  # Python has no hashable dict
-            return Opaque.of(value)
-        entries = value.map.entries
-        return complete({read(each.key, other, True): read(each.value, other) for each in entries}, len(entries))
     if kind is None:
         raise ValueError("it has a type that this client does not support. Upgrade the client")
     return other(value)
+
+
+def _read_map(entries: list[pb.MapEntry], other: Callable[[pb.Value], Any]) -> Any:
+    found = {}
+    for entry in entries:
+        key, value = entry.key.text or read(entry.key, other, True), entry.value
+        found[key] = value.text or value.integer or read(value, other)
+    return complete(found, len(entries))
 
 
 def complete(collection: Any, size: int) -> Any:

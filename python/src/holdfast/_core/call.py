@@ -3,26 +3,24 @@
 
 from __future__ import annotations
 
-import logging
 import sys
 import threading
 import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from holdfast._core import pb
+from holdfast._core import pb, threads
+from holdfast._core.logs import log as log
 from holdfast.errors import ClientClosedError, ServerFaultError, error_for
 
 if TYPE_CHECKING:
     from holdfast._core.session import Session
 
-log = logging.getLogger("holdfast")
-log.addHandler(logging.NullHandler())
-
 GiveBack = Callable[[Any, "Session"], object]
 Failure = Callable[[], Exception]
 COMMAND, WAIT, QUERY, CURSOR_QUERY, OPEN = range(5)
 _DECISION_SECONDS = 1.0
+_STEP_SECONDS = 0.1 if sys.platform == "win32" else 3600.0  # on Windows, Ctrl-C does not end the wait for a lock
 
 
 class Call:
@@ -34,6 +32,8 @@ class Call:
     """The stream to which the caller itself has written this query."""
     withdrawn = False
     """True if `cancel` has ended the call before it was sent."""
+    given_up: Failure | None = None
+    """Error of a command that is sent without its operation, unless the cluster has received it whole."""
     in_window = False
     queued_at = 0.0
     _done = False
@@ -63,8 +63,15 @@ class Call:
             raise RuntimeError("A callback or finalizer on the session thread must not wait for the cluster.")
         elif sys.is_finalizing():
             raise ClientClosedError("The interpreter is shutting down, so the call cannot be sent.")
-        elif self._gate.acquire(True, -1 if timeout is None else min(max(timeout, 0), threading.TIMEOUT_MAX)):
-            self._gate.release()
+        elif threads.green() and self.session.native_thread != threading.get_native_id():
+            threads.wait_until(self.done, timeout)
+        else:
+            left = float("inf") if timeout is None else timeout
+            while left > 0 and not self._done:
+                if self._gate.acquire(True, min(left, _STEP_SECONDS)):
+                    self._gate.release()
+                left -= _STEP_SECONDS
+            threads.stop_if_inherited()
         return self._done
 
     def result(self) -> Any:
@@ -78,6 +85,8 @@ class Call:
             raise self._failure()
         result = self._result
         if result.HasField("refused"):
+            if self.given_up and result.refused.code == pb.UNSUPPORTED:
+                raise self.given_up()
             raise error_for(result.refused)
         if self.sort > WAIT:
             return result
@@ -114,12 +123,23 @@ class Call:
         if give_back and outcome is not None and outcome.HasField("done") and not outcome.done.HasField("timed_out"):
             give_back(outcome.done, self.session)
 
+    def settle(self, result: pb.Outcome | pb.Answer) -> None:
+        """Ends a call that only its creator has, and for which nobody waits."""
+        self._result = result
+        self._done = True
+
+    def retire(self) -> None:
+        """Keeps the session thread from dropping the last reference to a function of this call."""
+        self.session.spent += (*self._give_back.copy().values(), *self._callbacks)
+
     def finish(self, result: pb.Outcome | pb.Answer = None, failure: Failure | None = None) -> None:
         """Ends the call. Only the thread that has removed it from a queue of the session may do this."""
         if not self._done:
             self._result, self._failure, self.body = result, failure, b""
             self._done = True
-            if self._callbacks:
+            if self._callbacks or self._give_back:
+                if self.session.thread == threading.get_ident() and not self.session.inherited:
+                    self.retire()
                 self._run_callbacks()
             self._gate.release()
 

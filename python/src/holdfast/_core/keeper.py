@@ -4,7 +4,6 @@
 from __future__ import annotations
 
 import os
-import select
 import socket
 import threading
 import time
@@ -12,8 +11,9 @@ from collections.abc import Callable
 from functools import partial
 
 from holdfast import errors
-from holdfast._core import pb
+from holdfast._core import logs, pb, polls, threads
 from holdfast._core.call import Failure, log
+from holdfast._core.finalizers import Shield
 from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.ledger import Ledger
 from holdfast._core.loan import LOAN_SECONDS, Loan
@@ -34,13 +34,17 @@ class Keeper:
     """The sessions of one link in one process. Other threads use only its public members."""
 
     def __init__(self, settings: Settings, parent: Keeper | None = None) -> None:
-        self.session = Session(self._wake)
+        self.process = os.getpid()
+        self._shield = Shield()
+        self.session = Session(self._wake, self._shield.spent)
         self.welcome: pb.Welcome = parent.welcome if parent else None
         self.cluster: str = parent.cluster if parent else settings.cluster
         self.search: Search = Search(settings.endpoints, parent.search.leader if parent else None)
-        self.listeners: list[Callable[[SessionState], object]] = []
+        self.listeners: list[tuple[Callable[[SessionState], object], threads.Lane]] = []
         self.renewals: dict[object, Callable[[Session], object]] = {}
         """Functions that run on this thread once a second, while it has a leader. They must not block or raise."""
+        self.kept_tags: set[int] = set()
+        """Tags of the bound entries that pass from a lost session to the next one."""
         self.close_by: float | None = None
         self._settings = settings
         self._ledger = Ledger(self.session, settings.max_queued)
@@ -56,18 +60,19 @@ class Keeper:
         self._sent_close = self._finished = False
         # The clock of the timers leaves out pauses of this thread, such as a held GIL. They are no fault of the node.
         self._now = self._ticked_at = self._attempt_at = 0.0
-        self._real = self._renewed_at = self._hello_at = time.monotonic()
+        self._real = self._renewed_at = self._tended_at = self._hello_at = time.monotonic()
 
     def _wake(self) -> None:
         if bell := self._bell:
             bell.ring()
         elif not self._threads:
-            thread = threading.Thread(target=self._run, name="holdfast-session", daemon=True)
-            thread.start()
-            self._threads.append(thread)
+            self._threads.append(threads.start("holdfast-session", self._run))
 
     def close(self) -> None:
-        self.close_by = self.close_by or time.monotonic() + _CLOSE_SECONDS
+        begun = time.monotonic()
+        if self._threads and not self.close_by:
+            logs.lane.flush(begun + 0.5)  # first, because a handler may need this client
+        self.close_by = self.close_by or begun + _CLOSE_SECONDS
         if not self._threads and self._owner.acquire(blocking=False):
             self.session.end(CLOSED)
         elif self._bell:
@@ -75,32 +80,46 @@ class Keeper:
         for thread in self._threads:
             if thread.ident != threading.get_ident():
                 thread.join(self.close_by + 0.5 - time.monotonic())
+        self._shield.spent.clear()
+        deadline = min(self.close_by, time.monotonic()) + 0.5
+        for _, lane in self.listeners.copy():
+            lane.flush(deadline)
 
     def _run(self) -> None:
         if not self._owner.acquire(blocking=False):  # two first calls have each started a thread
             return
-        self.session.thread = threading.get_ident()
+        self._shield.cover_this_thread()
+        logs.in_transport.set(True)
+        self._own(self.session)
         while not self._finished:
             try:
                 self._turn()
             except BaseException as error:  # such as MemoryError; the sequence may have a gap now
+                threads.stop_if_inherited()
                 log.exception("session thread failed")
                 self._lose(f"the client failed with {error!r}")
-                time.sleep(_TICK_SECONDS)
+                threads.sleep(_TICK_SECONDS)
         self._leave("the client is closed")
         self._keep_open(None)
         self._ledger.end(CLOSED)
         self._bell = None
         self._report(SessionState.CLOSED)
 
+    def _own(self, session: Session) -> None:
+        session.thread, session.native_thread = threading.get_ident(), threading.get_native_id()
+        self.session = session
+
     def _turn(self) -> None:
+        if self._real - self._tended_at > _RENEW_SECONDS:
+            self._tended_at = self._real
+            self._shield.tend()
         bell = self._bell = self._bell or Bell()
         bell.armed = True
         self._ledger.take(self._now)
         if self.close_by or not self._heartbeat or self._now - self._ticked_at >= _TICK_SECONDS / 2:
             self._tick()
-        poll = select.poll()
-        poll.register(bell.reader, select.POLLIN)
+        poll = polls.new()
+        poll.register(bell.reader, polls.READ)
         timeout = _TICK_SECONDS
         stream, heartbeat = self._stream, self._heartbeat
         if stream:
@@ -122,26 +141,32 @@ class Keeper:
         self._real = real
         for descriptor, events in ready:
             if descriptor == bell.reader:
-                os.read(descriptor, 256)
+                bell.drain()
             elif stream and descriptor == stream.wire.fileno():
-                if events != select.POLLOUT:
+                if events != polls.WRITE:
                     self._read(stream, stream.receive())
             elif heartbeat:
                 heartbeat.serve(self._now)
         if stream and stream.failure and stream is self._stream:
+            if self._heartbeat:
+                self._ledger.cuts.reason = f"{stream.route}: {stream.failure}"
             self._leave(stream.failure)
 
     def _may_lend(self, stream: Stream) -> bool:
-        reads = self._real - self.session.read_at < LOAN_SECONDS
-        return reads and self._ledger.is_idle() and not (stream.wire.unsent or stream.failure or self.close_by)
+        if self._real - self.session.awaited_at > LOAN_SECONDS or threads.green():  # greenlets switch cheaply
+            return False
+        return self._ledger.is_idle() and stream.queued == stream.written and not (stream.failure or self.close_by)
 
-    def _lend(self, stream: Stream, heartbeat: Heartbeat, bell: Bell, poll: select.poll) -> None:
-        loan = self._loan = self._loan or Loan(stream, bell)
-        self.session.read_directly = loan.run
+    def _lend(self, stream: Stream, heartbeat: Heartbeat, bell: Bell, poll: polls.Poll) -> None:
+        loan = self._loan = self._loan or Loan(stream, bell, self._ledger)
+        self.session.run_directly = loan.run
         poll.unregister(stream.wire.fileno())
         loan.lend()
-        poll.poll(LOAN_SECONDS * 1000)
-        if not loan.take_back():
+        try:
+            poll.poll(LOAN_SECONDS * 1000)
+        finally:
+            usable = loan.take_back()
+        if not usable:
             return self._leave("a caller was interrupted while it used the connection", keep_open=True)
         stream.register(poll)
         self._ledger.take(self._now)
@@ -169,6 +194,7 @@ class Keeper:
         if self._stream:
             self._check(self._stream, now)
         needed = self.session.id or self._lost or self._ledger.unsent or self.session.inbox
+        needed = needed or (bool(self.renewals) and not self.close_by)
         if self.close_by and (not needed or time.monotonic() > self.close_by):
             self._finished = True
         while needed and not self._finished and not self._stream and (route := self.search.next(now)):
@@ -188,8 +214,10 @@ class Keeper:
             self._heartbeat.tick(now)
             if self._real - self._renewed_at > _RENEW_SECONDS:
                 self._renewed_at = self._real
-                for renew in self.renewals.copy().values():
+                for renew in (renewals := self.renewals.copy()).values():
                     renew(self.session)
+                if renewals != self.renewals:
+                    self._shield.spent.append(renewals)
 
     def _unavailable(self) -> Failure:
         return partial(
@@ -288,7 +316,8 @@ class Keeper:
         if self._heartbeat:
             self._heartbeat.close()
         if stream := self._stream:
-            log.debug("connection left address=%s reason=%s", stream.route, why)
+            if not self.close_by:  # a handler may need this client
+                log.debug("connection left address=%s reason=%s", stream.route, why)
             self.search.results[stream.route] = why
             if keep_open:
                 self._keep_open(stream)
@@ -312,7 +341,7 @@ class Keeper:
         if lost.id:
             received = ledger.unconfirmed()[-_MAX_LOST_RECEIVED:]
             self._lost = {"lost_session": self.welcome.session, "lost_received": received}
-        self.session = Session(self._wake, lost.thread)
+        self._own(Session(self._wake, self._shield.spent))
         self._ledger = Ledger(self.session, self._settings.max_queued)
         text = (
             f"Session {lost.id} was lost: {why}. The call may or may not have taken effect. New calls use a new "
@@ -324,8 +353,5 @@ class Keeper:
     def _report(self, state: SessionState) -> None:
         if state is not self._reported:
             self._reported = state
-            for listener in self.listeners.copy():
-                try:
-                    listener(state)
-                except Exception:
-                    log.exception("listener failed listener=%r", listener)
+            for listener, lane in self.listeners.copy():
+                lane.post(listener, state)

@@ -9,6 +9,9 @@ from typing import Any
 
 from holdfast._core import pb
 from holdfast._core.call import COMMAND, CURSOR_QUERY, OPEN, WAIT, Call, Failure
+from holdfast._core.cuts import Cuts
+from holdfast._core.fields import nest as nest
+from holdfast._core.fields import varint
 from holdfast._core.session import Session
 from holdfast._core.stream import Stream
 from holdfast.errors import CursorLostError, ResourceExhaustedError, TooLargeError, WaitCancelledError
@@ -21,14 +24,10 @@ _WITHDRAWN = partial(WaitCancelledError, "The call was cancelled before it was s
 _CURSOR_LOST = partial(CursorLostError, "The cursor was closed with its connection. Read again.")
 
 
-def nest(field: int, message: bytes) -> bytes:
-    """Encodes a serialized message as a field below 16. This saves parsing each request again."""
-    head, size = [field << 3 | 2], len(message)
-    while size > 127:
-        head.append(size & 127 | 128)
-        size >>= 7
-    head.append(size)
-    return bytes(head) + message
+def command_request(body: bytes, sequence: int, acknowledged: list[int]) -> bytes:
+    """Makes a Request of a serialized command. The concatenation of two messages has the fields of both."""
+    packed = nest(2, b"".join(map(varint, acknowledged))) if acknowledged else b""
+    return nest(1, b"%b\x08%b%b" % (body, varint(sequence), packed))
 
 
 def query_request(call: Call) -> bytes:
@@ -41,6 +40,7 @@ class Ledger:
     def __init__(self, session: Session, max_queued: int) -> None:
         self.session = session
         self.unsent: deque[Call] = deque()
+        self.cuts = Cuts()
         self._max_queued = max_queued
         self._held: deque[Call] = deque()  # waits that leave the rest of the window to releases
         self._again: deque[bytes] = deque()
@@ -65,15 +65,34 @@ class Ledger:
             call, cancels = inbox.popleft()
             if cancels:
                 self._cancel(call)
+            elif call.number and call.sort <= WAIT:
+                continue  # adopted
             elif call.sent_on and call.sent_on is self._stream:
-                call.in_window, call.body = True, query_request(call)
-                self._in_window += 1
+                call.body = query_request(call)
+                self._enter_window(call)
                 self._queries[call.number] = call
             elif len(self._held) * (call.sort == WAIT) + len(self.unsent) >= self._max_queued:
                 call.finish(failure=self._exhausted)
             else:
                 call.queued_at = now
                 self.unsent.append(call)
+
+    def next_command(self) -> tuple[int, list[int]]:
+        """Returns the sequence and the acknowledgements of the next command. The holder of a loan may call it."""
+        return self._sequence + 1, self._received[:_ACKNOWLEDGEMENTS]
+
+    def adopt(self, call: Call, number: int, request: bytes) -> None:
+        """Continues after the last command of a loan. The earlier ones are done and acknowledged."""
+        del self._received[:_ACKNOWLEDGEMENTS]
+        if call.done() or number > self._sequence + 1:
+            self._unconfirmed.clear()
+        call.number = self._sequence = number
+        if call.done():
+            self._received.append(number)
+            call.retire()
+        else:
+            call.body, self._commands[number] = request, call
+            self._enter_window(call)
 
     def _exhausted(self) -> Exception:
         error = ResourceExhaustedError(f"{self._max_queued} calls wait to be sent. Wait until some are complete.")
@@ -95,6 +114,9 @@ class Ledger:
         self._wait_window = max(1, self._window - max(1, self._window // 8))
         self._max_request = welcome.max_frame_bytes - welcome.max_frame_bytes // 64
         self._acknowledge_again(stream)
+        unreceived = [call for number, call in self._commands.items() if number > welcome.last_sequence]
+        if culprit := self.cuts.culprit([*unreceived, *self._queries.values()]):
+            self._give_up(*culprit)
         self._again = deque(
             call.body if number > welcome.last_sequence else nest(3, pb.Recall(sequence=number).SerializeToString())
             for number, call in self._commands.items()
@@ -105,6 +127,15 @@ class Ledger:
                 call.finish(failure=_CURSOR_LOST)
             else:
                 self._again.append(call.body)
+
+    def _give_up(self, call: Call, failure: Failure) -> None:
+        """Ends a call and keeps the session: the cluster refuses an empty command, which fills the sequence."""
+        if call.sort > WAIT:
+            self._leave_window(self._queries.pop(call.number))
+            call.finish(failure=failure)
+        else:
+            acknowledged = pb.Request.FromString(call.body).command.acknowledged
+            call.body, call.given_up = command_request(b"", call.number, acknowledged), failure
 
     def send(self, stream: Stream) -> None:
         """Sends requests until the window or the stream is full."""
@@ -145,10 +176,7 @@ class Ledger:
         return None
 
     def _number(self, call: Call) -> bytes:
-        """Makes a Request of the call's body. The concatenation of two messages has the fields of both."""
-        call.in_window = True
-        self._in_window += 1
-        self._waits_in_window += call.sort == WAIT
+        self._enter_window(call)
         if call.sort > WAIT:
             call.number = self._query_id = self._query_id + 1
             self._queries[call.number] = call
@@ -156,10 +184,14 @@ class Ledger:
         else:
             call.number = self._sequence = self._sequence + 1
             self._commands[call.number] = call
-            fields = pb.Command(sequence=call.number, acknowledged=self._received[:_ACKNOWLEDGEMENTS])
+            call.body = command_request(call.body, call.number, self._received[:_ACKNOWLEDGEMENTS])
             del self._received[:_ACKNOWLEDGEMENTS]
-            call.body = nest(1, call.body + fields.SerializeToString())
         return call.body
+
+    def _enter_window(self, call: Call) -> None:
+        call.in_window = True
+        self._in_window += 1
+        self._waits_in_window += call.sort == WAIT
 
     def _leave_window(self, call: Call) -> None:
         if call.in_window:
@@ -216,7 +248,7 @@ class Ledger:
 
     def close(self, stream: Stream) -> bool:
         """Sends Close and returns True, unless requests must be sent before."""
-        if self.unsent or self._again or self.session.inbox:
+        if self.unsent or self._again or self._results or self.session.inbox:  # a result may be given back
             return False
         self._sealed = True
         self._acknowledge_again(stream)

@@ -7,22 +7,19 @@ import contextlib
 import os
 import weakref
 from collections.abc import Callable
-from functools import partial
 from typing import TypeVar
 
-from holdfast._core import pb
+from holdfast._core import pb, threads, wire
 from holdfast._core.call import OPEN, Call, GiveBack
 from holdfast._core.keeper import Keeper
 from holdfast._core.leftovers import Leftovers
 from holdfast._core.session import Session, SessionState
 from holdfast._core.settings import Settings
 from holdfast._core.stale import StaleReads
-from holdfast._core.wire import tls_context
 from holdfast.errors import CursorLostError, SessionLostError
 
 T = TypeVar("T")
 _READ_ATTEMPTS = 100
-_INHERITED = partial(SessionLostError, "This session and its grants belong to the parent process. Nothing was sent.")
 _links: weakref.WeakSet[Link] = weakref.WeakSet()
 
 
@@ -30,8 +27,9 @@ class Link:
     """Opens a session at the first call, and another one after a loss or in a forked child. Thread-safe."""
 
     def __init__(self, settings: Settings) -> None:
+        wire.in_child()
         if settings.uses_tls:
-            tls_context(settings)  # reports unusable files at once
+            wire.tls_context(settings)  # reports unusable files at once
         self.settings = settings
         self._begin_process(None)
         _links.add(self)
@@ -44,7 +42,13 @@ class Link:
     @property
     def session(self) -> Session:
         """The session for new calls. It may not be open yet."""
+        self._notice_fork()
         return self.keeper.session
+
+    def _notice_fork(self) -> None:
+        if self.keeper.process != os.getpid():  # C code has forked, or a hook of the program runs before ours
+            wire.in_child()
+            _in_child()
 
     @property
     def cluster(self) -> str:
@@ -76,16 +80,16 @@ class Link:
         return session
 
     def call(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> pb.Reply:
-        return self.keeper.session.call(command, waits=waits, give_back=give_back)
+        return self.session.call(command, waits=waits, give_back=give_back)
 
     def query(self, query: pb.Query) -> pb.Answer:
-        return self.keeper.session.query(query)
+        return self.session.query(query)
 
     def submit(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
-        return self.keeper.session.submit(command, waits=waits, give_back=give_back)
+        return self.session.submit(command, waits=waits, give_back=give_back)
 
     def submit_query(self, query: pb.Query) -> Call:
-        return self.keeper.session.submit_query(query)
+        return self.session.submit_query(query)
 
     def read(self, reader: Callable[[Cursor], T]) -> T:
         """Reads one instant with several queries. Calls `reader` again if the cursor is lost, at most 100 times."""
@@ -95,15 +99,17 @@ class Link:
         raise CursorLostError(f"The connection failed during each of {_READ_ATTEMPTS} attempts to read.")
 
     def add_listener(self, listener: Callable[[SessionState], object]) -> None:
-        """Reports changes of the state in this process. The listener runs on the session thread, and must not block."""
-        self.keeper.listeners.append(listener)
+        """Reports changes of the state in this process. Each listener has a lane, so it may block or make calls."""
+        self.keeper.listeners.append((listener, threads.Lane("holdfast-listener")))
 
     def remove_listener(self, listener: Callable[[SessionState], object]) -> None:
-        with contextlib.suppress(ValueError):
-            self.keeper.listeners.remove(listener)
+        with contextlib.suppress(ValueError, StopIteration):
+            self.keeper.listeners.remove(next(each for each in self.keeper.listeners.copy() if each[0] == listener))
 
     def close(self) -> None:
         """Sends the submitted requests, and ends the session and its thread. Blocks for at most 3 s."""
+        threads.stop_if_inherited()
+        self._notice_fork()
         self.keeper.close()
         self.stale.close()
         self.leftovers.close()
@@ -128,12 +134,12 @@ class Cursor:
 
 def _in_child() -> None:
     for link in list(_links):
-        parent = link.keeper
-        parent.session.inbox.clear()
-        parent.session.inherited, parent.session.failure = True, _INHERITED
+        if (parent := link.keeper).process == os.getpid():
+            continue
+        parent.session.leave_to_parent()
         link._begin_process(parent)
         if parent.close_by:
             link.close()
 
 
-os.register_at_fork(after_in_child=_in_child)
+threads.after_fork(_in_child)

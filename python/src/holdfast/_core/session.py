@@ -4,14 +4,18 @@
 from __future__ import annotations
 
 import enum
+import os
 import time
 from collections import deque
 from collections.abc import Callable
+from functools import partial
 
-from holdfast._core import pb
+from holdfast._core import finalizers, pb, threads
 from holdfast._core.call import COMMAND, CURSOR_QUERY, QUERY, WAIT, Call, Failure, GiveBack
+from holdfast.errors import SessionLostError
 
-_SMALL_QUERY_BYTES = 1024
+_INHERITED = partial(SessionLostError, "This session and its grants belong to the parent process. Nothing was sent.")
+_DIRECT_BYTES = 256 << 10
 
 
 class SessionState(enum.Enum):
@@ -30,19 +34,23 @@ class SessionState(enum.Enum):
 class Session:
     """One session. Requests wait until it is open, and fail after its end. It is never opened again."""
 
-    def __init__(self, wake: Callable[[], None], thread: int = 0) -> None:
+    def __init__(self, wake: Callable[[], None], spent: list[object]) -> None:
         self.id = 0
         self.suspensions = 0
-        self.thread = thread
+        self.thread = self.native_thread = 0
+        self.spent = spent
+        """See `Shield.spent`."""
         self.inherited = False
         """True in a forked child, for the session of its parent."""
         self.failure: Failure | None = None
         self.inbox: deque[tuple[Call, bool]] = deque()
         self.ttl = self.grace = 0.0
-        self.read_at = 0.0
-        self.read_directly: Callable[[Call], bool] | None = None
+        self.awaited_at = 0.0
+        """Time of the last request that its caller could have sent itself."""
+        self._direct_bytes = 0
+        self.run_directly: Callable[[Call], bool] | None = None
         """`Loan.run` of the last connection."""
-        self._wake = wake
+        self._wake, self._process = wake, os.getpid()
         self._valid_from = 0.0
         self._expired = False
 
@@ -63,9 +71,8 @@ class Session:
 
     def call(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> pb.Reply:
         """Sends a command, and blocks until its outcome."""
-        call = Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back)
+        call = self.send(command, waits=waits, give_back=give_back)
         try:
-            self.post(call)
             return call.result()
         except BaseException:
             call.abandon()  # an interrupt may also arrive just before or after the wait
@@ -78,26 +85,51 @@ class Session:
     def ask(self, query: pb.Query) -> Call:
         """Sends a query for a caller that waits for it next. It may block for a part of that wait."""
         call = Call(self, CURSOR_QUERY if query.cursor else QUERY, query.SerializeToString())
-        if len(call.body) <= _SMALL_QUERY_BYTES and self.state is SessionState.CONNECTED:
-            self.read_at = call.started
-            if self.read_directly and self.read_directly(call):
+        return self._run(call)
+
+    def send(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
+        """Sends a command for a caller that waits for it next, as `ask` does. An interrupt abandons it."""
+        call = Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back)
+        try:
+            return self._run(call)
+        except BaseException:
+            call.interrupt()
+            raise
+
+    def _run(self, call: Call) -> Call:
+        if len(call.body) <= self._direct_bytes and self.state is SessionState.CONNECTED:
+            self.awaited_at = call.started
+            if (run := self.run_directly) and self._process == os.getpid() and run(call):
                 return call
+        finalizers.collect_early()
         return self.post(call)
 
     def submit(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
         """Queues a command. `waits` marks one that may be parked. `give_back` undoes it if it is abandoned."""
         return self.post(Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back))
 
+    def submit_bytes(self, command: bytes, *, waits: bool = False) -> Call:
+        """Queues a serialized command."""
+        return self.post(Call(self, WAIT if waits else COMMAND, command))
+
     def submit_query(self, query: pb.Query) -> Call:
         return self.post(Call(self, CURSOR_QUERY if query.cursor else QUERY, query.SerializeToString()))
 
     def post(self, call: Call, cancels: bool = False) -> Call:
+        threads.stop_if_inherited()
+        if self._process != os.getpid() and not self.inherited:
+            self.leave_to_parent()
         self.inbox.append((call, cancels))
         if self.failure:
             self.end(self.failure)
         else:
             self._wake()
         return call
+
+    def leave_to_parent(self) -> None:
+        """Fails all later requests of a forked child."""
+        self.inbox.clear()
+        self.inherited, self.failure = True, _INHERITED
 
     def end(self, failure: Failure) -> None:
         """Fails the requests in the inbox, and all later ones."""
@@ -113,6 +145,7 @@ class Session:
     def welcomed(self, welcome: pb.Welcome, hello_at: float) -> None:
         self.ttl = welcome.ttl_millis / 1000
         self.grace = min(self.ttl, welcome.grace_millis / 1000)
+        self._direct_bytes = min(_DIRECT_BYTES, welcome.max_frame_bytes // 2)
         if not self.id:  # only the opening is a log entry, which proves that the node leads
             self._valid_from = hello_at
             self.id = welcome.session.session

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import base64
+import math
 import os
 import re
 from collections.abc import Iterable
@@ -73,8 +74,12 @@ class Settings:
         if not self.endpoints:
             raise ValueError("There is no address of a node. Pass endpoints, or set HOLDFAST_ENDPOINTS.")
         for name in ("ttl", "connect_timeout", "max_queued"):
+            if name == "connect_timeout" and self.connect_timeout == math.inf:
+                continue
             if not (isinstance(getattr(self, name), int | float) and 0 < getattr(self, name) <= 1e9):
                 raise ValueError(f"{name} is {getattr(self, name)!r}; it must be a number above 0 and at most 1e9.")
+        if self.token is not None and not isinstance(self.token, str):
+            raise TypeError("The token must be a str. For a token that changes, pass token_file.")
         if len(self.name.encode()) > 256:
             raise ValueError("The name of a client has at most 256 bytes of UTF-8.")
         if sum(each is not None for each in (self.token, self.token_file, self.user)) > 1:

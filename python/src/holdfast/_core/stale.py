@@ -4,11 +4,10 @@
 from __future__ import annotations
 
 import itertools
-import select
 import time
 
 from holdfast import errors
-from holdfast._core import pb
+from holdfast._core import pb, polls, threads
 from holdfast._core.keeper import CLOSED, Keeper
 from holdfast._core.settings import Settings
 from holdfast._core.stream import UNAUTHENTICATED, Stream
@@ -45,7 +44,7 @@ class StaleReads:
             statuses.add(status)
             if status == _BUSY and time.monotonic() - start < _ANSWER_SECONDS:
                 routes.append(route)
-                time.sleep(_BUSY_SECONDS)
+                threads.sleep(_BUSY_SECONDS)
             elif read is None:
                 self._avoid_until[route] = time.monotonic() + _AVOID_SECONDS
             elif read.cluster != self._keeper.cluster:
@@ -72,7 +71,7 @@ class StaleReads:
             stream.send(request, last=True)
             stream.flush()
             while not stream.failure and (left := deadline - time.monotonic()) > 0:
-                stream.register(poll := select.poll())
+                stream.register(poll := polls.new())
                 poll.poll(left * 1000)
                 answers += stream.receive()
                 stream.flush()

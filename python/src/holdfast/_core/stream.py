@@ -7,10 +7,7 @@ All other frames pass through `h2`.
 
 from __future__ import annotations
 
-import logging
-import select
 import struct
-import threading
 from typing import Any
 from urllib.parse import unquote
 
@@ -20,6 +17,7 @@ from h2.connection import H2Connection
 from h2.exceptions import H2Error
 from h2.settings import SettingCodes
 
+from holdfast._core import logs, polls
 from holdfast._core.settings import Settings, split_address
 from holdfast._core.wire import Route, Wire
 
@@ -31,10 +29,11 @@ _HEAD = struct.Struct(">IBI")  # length and type, flags, stream
 _DATA, _WINDOW_UPDATE = 0, 8
 _END_STREAM, _PADDED = 1, 8
 _31_BITS = (1 << 31) - 1
-
-# At the level DEBUG, hpack logs each header that it encodes, including the credentials.
-_encoding = threading.local()
-logging.getLogger("hpack.hpack").addFilter(lambda _: not getattr(_encoding, "active", False))
+_HTTP_CAUSES = {
+    "404": "a proxy probably does not pass gRPC on",
+    "413": "a proxy limits the size of requests",
+    **dict.fromkeys(("502", "503", "504"), "a proxy probably cannot reach the node"),
+}
 
 
 class Stream:
@@ -75,18 +74,18 @@ class Stream:
         for address in {route.address, route.entry}:
             if authorization := settings.authorization(split_address(address)[0]):
                 headers["authorization"] = authorization
+        before = logs.in_transport.set(True)
         try:
-            _encoding.active = True
             self._id = self._http.get_next_available_stream_id()
             self._http.send_headers(self._id, list(headers.items()))
         except H2Error as error:
             self._fail(error)
         finally:
-            _encoding.active = False
+            logs.in_transport.reset(before)
         self._frames += self._http.data_to_send()
 
-    def register(self, poll: select.poll) -> None:
-        poll.register(self.wire.fileno(), select.POLLIN | select.POLLOUT if self.wire.unsent else select.POLLIN)
+    def register(self, poll: polls.Poll) -> None:
+        poll.register(self.wire.fileno(), polls.READ | polls.WRITE if self.wire.unsent else polls.READ)
 
     def send(self, message: bytes, last: bool = False) -> None:
         """Queues a message for `flush`. A unary call needs `last`."""
@@ -135,7 +134,8 @@ class Stream:
             head, flags, stream = _HEAD.unpack_from(data, at)
             size, kind, stream = head >> 8, head & 255, stream & _31_BITS
             if size > _FRAME_BYTES:
-                raise ConnectionError("the answer is not HTTP/2")
+                line = data[at : at + 100].partition(b"\r")[0] if data.startswith(b"HTTP/", at) else b""
+                raise ConnectionError("the answer is not HTTP/2" + (f", but {repr(line)[1:]}" if line else ""))
             if (end := start + size) > len(data):
                 break
             if kind == _DATA and stream == self._id:
@@ -153,12 +153,19 @@ class Stream:
                 self._connection_room += more if stream == 0 else 0
                 self._used -= more if stream == self._id else 0
             else:
-                for event in self._http.receive_data(data[at:end]):
-                    self._control(event)
-                self._first_room = self._http.remote_settings.initial_window_size
-                self._frames += self._http.data_to_send()
+                self._pass_on(data[at:end])
             at = end
         self._partial = data[at:]
+
+    def _pass_on(self, frame: bytes) -> None:
+        before = logs.in_transport.set(True)
+        try:
+            for event in self._http.receive_data(frame):
+                self._control(event)
+        finally:
+            logs.in_transport.reset(before)
+        self._first_room = self._http.remote_settings.initial_window_size
+        self._frames += self._http.data_to_send()
 
     def _split(self, data: bytes, messages: list[Any]) -> None:
         incoming = self._incoming
@@ -179,7 +186,15 @@ class Stream:
             if b"grpc-status" in headers:
                 self.status = headers[b"grpc-status"]
                 self._fail(f"{headers.get(b'grpc-message', 'the call has ended')} (gRPC status {self.status})")
-        elif isinstance(event, events.StreamEnded | events.StreamReset | events.ConnectionTerminated):
+            elif (status := headers.get(b":status", "200")) != "200":
+                raise ConnectionError(
+                    f"HTTP status {status}: {_HTTP_CAUSES.get(status, 'this is no answer of a node')}"
+                )
+            elif not (kind := headers.get(b"content-type", "application/grpc")).startswith("application/grpc"):
+                raise ConnectionError(f"HTTP status 200 with {kind[:100]!r}: {_HTTP_CAUSES['404']}")
+        elif isinstance(event, events.StreamReset):
+            self._fail(f"the stream was reset with {getattr(event.error_code, 'name', event.error_code)}")
+        elif isinstance(event, events.StreamEnded | events.ConnectionTerminated):
             self._fail("the node ended the call")
 
     def _fail(self, reason: object) -> None:

@@ -3,15 +3,13 @@
 
 from __future__ import annotations
 
-import os
-import select
 import threading
 import time
 import weakref
 from collections import deque
 
 from holdfast import errors
-from holdfast._core import pb
+from holdfast._core import pb, polls, threads
 from holdfast._core.keeper import CLOSED
 from holdfast._core.link import Link
 from holdfast._core.session import Session
@@ -89,7 +87,7 @@ class WatchStream:
             elif time.monotonic() >= self._due:
                 self._open()
             else:
-                time.sleep(seconds)
+                threads.sleep(seconds)
         while self._responses:
             response = self._responses.popleft()
             if response.HasField("ended"):
@@ -131,10 +129,10 @@ class WatchStream:
                 raise errors.AuthenticationError(f"The cluster refused the credentials: {stream.failure}")
             self._leave()
             return
-        poll = select.poll()
+        poll = polls.new()
         if bell := self._bell:
             bell.armed = True
-            poll.register(bell.reader, select.POLLIN)
+            poll.register(bell.reader, polls.READ)
         if self.wanted > max(self._requested, self.position):
             self._requested = self.wanted
             stream.send(pb.WatchRequest(progress={"revision": self._requested}).SerializeToString())
@@ -142,7 +140,7 @@ class WatchStream:
         stream.register(poll)
         ready = dict(poll.poll(seconds * 1000))
         if bell and ready.pop(bell.reader, 0):
-            os.read(bell.reader, 256)
+            bell.drain()
         if ready:
             self._responses.extend(stream.receive())
             stream.flush()

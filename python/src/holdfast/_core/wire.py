@@ -13,12 +13,14 @@ import socket
 import ssl
 import threading
 import weakref
-from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from holdfast._core import threads
 from holdfast._core.settings import Settings, split_address
 
 _READ_BYTES = 96 << 10
+_NO_SIGNAL = getattr(socket, "MSG_NOSIGNAL", 0)
+_process = os.getpid()
 _sockets: weakref.WeakSet[socket.socket] = weakref.WeakSet()
 # Delays a fork while a socket is not registered yet, or while OpenSSL may hold one of its global locks.
 _no_fork = threading.RLock()
@@ -38,35 +40,51 @@ def _in_parent() -> None:
         lock.release()
 
 
-def _in_child() -> None:
-    """Closes the copies of the sockets. They would hide the death of the parent from the cluster."""
-    global _no_fork
-    _no_fork = threading.RLock()
+def in_child() -> None:
+    """Closes the copies of the sockets, once after a fork. They would hide the death of the parent from the cluster."""
+    global _no_fork, _process
+    if _process == os.getpid():
+        return
+    _no_fork, _process = threading.RLock(), os.getpid()
     _tls_locks.clear()
     for each in list(_sockets):
         each.close()
 
 
-os.register_at_fork(before=_before_fork, after_in_parent=_in_parent, after_in_child=_in_child)
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_before_fork, after_in_parent=_in_parent, after_in_child=in_child)
 
 
 class Bell:
-    """A pipe that ends a poll. The last reference closes it, so that no caller writes to a reused descriptor."""
+    """Two sockets that end a poll. The last reference closes them, so that no caller writes to a reused descriptor."""
+
+    _ends: tuple[socket.socket, ...] = ()
 
     def __init__(self) -> None:
         self.armed = False
         """The polling thread sets it before it checks for work."""
-        self.reader, self.writer = os.pipe()
+        with _no_fork:
+            self._ends = socket.socketpair()  # Windows cannot poll a pipe
+            _sockets.update(self._ends)
+        for end in self._ends:
+            end.setblocking(False)
+            if end.family == socket.AF_INET:
+                end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self.reader = self._ends[0].fileno()
 
     def ring(self) -> None:
         if self.armed:
             self.armed = False
-            os.write(self.writer, b"\0")
+            with contextlib.suppress(OSError):  # full, or closed by a fork
+                self._ends[1].send(b"\0")
 
-    def __del__(self, close: Callable[[int], None] = os.close) -> None:
-        if hasattr(self, "writer"):
-            close(self.reader)
-            close(self.writer)
+    def drain(self) -> None:
+        with contextlib.suppress(OSError):
+            self._ends[0].recv(256)
+
+    def __del__(self) -> None:
+        for end in self._ends:
+            end.close()
 
 
 class Route(NamedTuple):
@@ -130,6 +148,7 @@ class Wire:
         self._socket = self._connect()
 
     def _connect(self) -> socket.socket:
+        threads.stop_if_inherited()  # a greenlet yields while it looks up a host
         while True:
             family, *_, address = self._peers[-1]
             try:
@@ -138,7 +157,7 @@ class Wire:
                     _sockets.add(opened)
                 opened.setblocking(False)
                 opened.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                if (code := opened.connect_ex(address)) in (0, errno.EINPROGRESS):
+                if (code := opened.connect_ex(address)) in (0, errno.EINPROGRESS, errno.EWOULDBLOCK):
                     return opened
                 opened.close()
                 raise OSError(code, os.strerror(code))
@@ -158,7 +177,7 @@ class Wire:
         if not self.unsent:
             return
         try:
-            del self.unsent[: self._socket.send(self.unsent, getattr(socket, "MSG_NOSIGNAL", 0))]
+            del self.unsent[: self._socket.send(self.unsent, _NO_SIGNAL)]
             self._connected = True
         except BlockingIOError:
             pass
@@ -166,11 +185,16 @@ class Wire:
             if self._connected:
                 self.unsent.clear()  # the next reads return the node's last message, and then fail
             elif error.errno != errno.ENOTCONN:
-                del self._peers[-1:]  # none is left if an earlier write has raised
-                if not self._peers:
-                    raise
-                self._socket.close()
-                self._socket = self._connect()
+                self._try_next(error)
+            elif code := self._socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):  # on Windows, `send` omits it
+                self._try_next(OSError(code, errno.errorcode.get(code, "connect failed")))
+
+    def _try_next(self, error: OSError) -> None:
+        del self._peers[-1:]  # none is left if an earlier write has raised
+        if not self._peers:
+            raise error
+        self._socket.close()
+        self._socket = self._connect()
 
     def _encode(self, data: bytes) -> bytes:
         self._early += data
