@@ -12,7 +12,8 @@ package io.holdfast.client;
  * });
  * }</pre>
  *
- * <p>The client calls its listeners on the callback executor, one call at a time and in the order of the changes. A
+ * <p>The client calls each listener on the callback executor, one call at a time and in the order of the changes. A
+ * listener that blocks delays only its own later calls, of which the client keeps the last 4,096. A
  * listener may call the client. An exception that a listener throws is logged and otherwise ignored. The call comes
  * shortly after the change. Code that needs the current state calls {@link HoldfastClient#state()}
  * or {@code isHeld()}.

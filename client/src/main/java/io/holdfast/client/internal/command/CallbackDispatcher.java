@@ -7,6 +7,7 @@ import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.StackSpace;
 import io.holdfast.client.internal.session.SessionKeeper;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,10 +20,31 @@ public final class CallbackDispatcher {
 
     private final SessionKeeper keeper;
     private final Callbacks callbacks;
+    private final Consumer<Callback> threads;
 
     CallbackDispatcher(SessionKeeper keeper, Callbacks callbacks) {
+        this(keeper, callbacks, callbacks::execute);
+    }
+
+    private CallbackDispatcher(SessionKeeper keeper, Callbacks callbacks, Consumer<Callback> threads) {
         this.keeper = keeper;
         this.callbacks = callbacks;
+        this.threads = threads;
+    }
+
+    /** Returns a dispatcher that uses {@link #ownThreads} instead of the callback executor. */
+    CallbackDispatcher onOwnThreads() {
+        return new CallbackDispatcher(keeper, callbacks, ownThreads()::execute);
+    }
+
+    /** Returns {@link Callbacks#ownThreads}. */
+    public Executor ownThreads() {
+        return callbacks.ownThreads();
+    }
+
+    /** Calls a listener; see {@link Callbacks#callListener}. */
+    public void callListener(Runnable call) {
+        submit(new Callback(call, rejection -> {}), callbacks::callListener);
     }
 
     /**
@@ -31,14 +53,14 @@ public final class CallbackDispatcher {
      * @param rejected receives the exception if the application's executor rejects the task, on a thread of the client
      */
     public void dispatch(Runnable task, Consumer<Throwable> rejected) {
-        dispatch(new Callback(task, rejected));
+        submit(new Callback(task, rejected), threads);
     }
 
-    private void dispatch(Callback callback) {
+    private void submit(Callback callback, Consumer<Callback> to) {
         try {
-            callbacks.execute(callback);
+            to.accept(callback);
         } catch (OutOfMemoryError e) { // for example for a new thread; memory may be available later
-            keeper.later(() -> dispatch(callback), RETRY_NANOS);
+            keeper.later(() -> submit(callback, to), RETRY_NANOS);
         }
     }
 
@@ -79,13 +101,17 @@ public final class CallbackDispatcher {
     /**
      * Runs a function that makes several calls on the callback executor. It occupies a thread until it returns. This is
      * the asynchronous variant of reads with many pages and of compare-and-set loops. Cancelling the future does not
-     * stop the function.
+     * stop a function that has begun.
      */
     public <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> function) {
         StackSpace.requireToSend();
         CompletableFuture<T> future = new CompletableFuture<>();
         dispatch(
-                () -> complete(future, function),
+                () -> {
+                    if (!future.isCancelled()) {
+                        complete(future, function);
+                    }
+                },
                 rejection ->
                         future.completeExceptionally(keeper.isClosing() ? SessionKeeper.closedException() : rejection));
         return future;

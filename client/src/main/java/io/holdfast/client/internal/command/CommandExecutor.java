@@ -95,6 +95,13 @@ public final class CommandExecutor {
         return new CommandExecutor(context, List.of(), null);
     }
 
+    /** Returns an executor for the client's own work, whose futures do not wait for the callback executor. */
+    public CommandExecutor onOwnThreads() {
+        ClientContext own =
+                new ClientContext(keeper, context.callbacks().onOwnThreads(), context.staleReads(), context.state());
+        return new CommandExecutor(own, guards, bound);
+    }
+
     /** Returns the only session of this executor; null if it uses any. */
     public @Nullable Session boundSession() {
         return bound;

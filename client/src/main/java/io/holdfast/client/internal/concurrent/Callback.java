@@ -30,6 +30,10 @@ public final class Callback implements Runnable {
         }
     }
 
+    boolean hasBegun() {
+        return begun.get();
+    }
+
     public void reject(Throwable refusal) {
         if (begun.compareAndSet(false, true)) {
             rejected.accept(refusal);

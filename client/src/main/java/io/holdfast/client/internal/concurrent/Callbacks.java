@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.concurrent;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Runs code of the application: the completion of futures, listeners, and functions that are arguments of asynchronous
  * methods.
  *
- * <p>The tasks run on the application's executor, if there is one, and otherwise on a fork-join pool of the client,
- * which adds threads while others are blocked. They never run on threads that maintain the session. The application's
+ * <p>The tasks run on the application's executor, if there is one, and otherwise on {@link ElasticThreads},
+ * which add threads while others are blocked. They never run on threads that maintain the session. The application's
  * executor can block the submitting thread, or run the task there, so a separate thread submits the tasks. A task that
  * the executor rejects is handled by the pool.
+ *
+ * <p>Listeners report losses, so they have a pool of their own, in which no future is before them.
  *
  * <p>This class is thread-safe. Only {@link #close} blocks.
  */
@@ -25,10 +29,19 @@ public final class Callbacks implements AutoCloseable {
     private static final int MOST_WAITING = 65_536;
 
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long LEAST_CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final ClientThreads workers;
-    private final ForkJoinPool pool;
+    /** Time that a listener waits for the application's executor. It is well below the default lock delay. */
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final ClientThreads timerThread = new ClientThreads(null);
+    private final ScheduledThreadPoolExecutor timer;
+    private final ElasticThreads pool;
+    private final ElasticThreads listeners;
     private final @Nullable ToProgram toProgram;
+
+    /** Calls of listeners that were passed to the application's executor, until their time there has passed. */
+    private final Set<Callback> untaken = ConcurrentHashMap.newKeySet();
 
     /** The application's executor, and the thread that submits tasks to it. */
     private record ToProgram(Executor executor, ClientThreads threads, ThreadPoolExecutor thread) {
@@ -48,12 +61,11 @@ public final class Callbacks implements AutoCloseable {
      * @param loader the context class loader of the threads
      */
     public Callbacks(String clientName, @Nullable Executor program, @Nullable ClassLoader loader) {
-        this.workers = new ClientThreads(loader);
-        this.pool = new ForkJoinPool(
-                Math.max(2, Runtime.getRuntime().availableProcessors()),
-                workers.workers("holdfast-callback-" + clientName),
-                (thread, error) -> thread.getThreadGroup().uncaughtException(thread, error),
-                true);
+        this.timer = new ScheduledThreadPoolExecutor(1, timerThread.named("holdfast-stalls-" + clientName));
+        timer.setKeepAliveTime(10, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        this.pool = new ElasticThreads("holdfast-callback-" + clientName, loader, timer);
+        this.listeners = new ElasticThreads("holdfast-listener-" + clientName, loader, timer);
         this.toProgram =
                 program == null ? null : ToProgram.through(program, "holdfast-hand-over-" + clientName, loader);
     }
@@ -66,30 +78,50 @@ public final class Callbacks implements AutoCloseable {
     public void execute(Callback callback) {
         ToProgram to = toProgram;
         if (to == null) {
-            runOnPool(callback);
+            pool.execute(callback);
             return;
         }
         try {
             to.thread().execute(() -> handOver(callback, to.executor()));
         } catch (RejectedExecutionException e) { // too many tasks wait, or the client is closed
-            runOnPool(() -> callback.reject(e));
+            pool.execute(() -> callback.reject(e));
         }
     }
 
     private void handOver(Callback callback, Executor executor) {
         try {
-            executor.execute(callback);
+            Owner.runAsNew(() -> executor.execute(callback)); // it may run the task in this thread
         } catch (Throwable e) { // any exception or error of the application's executor counts as a rejection
-            runOnPool(() -> callback.reject(e));
+            pool.execute(() -> callback.reject(e));
         }
     }
 
-    private void runOnPool(Runnable task) {
-        try {
-            pool.execute(task);
-        } catch (RejectedExecutionException e) { // the client is closed
-            task.run();
+    /** Calls a listener. The client's own threads do so if the application's executor rejects or delays the call. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the timer only passes the call on
+    public void callListener(Runnable call) {
+        Callback once = new Callback(call, rejection -> call.run());
+        if (toProgram == null) {
+            listeners.execute(once);
+            return;
         }
+        untaken.add(once);
+        execute(once);
+        try {
+            timer.schedule(() -> takeBack(once), PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) { // the client is closed
+            takeBack(once);
+        }
+    }
+
+    private void takeBack(Callback call) {
+        if (untaken.remove(call) && !call.hasBegun()) {
+            listeners.execute(call);
+        }
+    }
+
+    /** Returns threads that do not depend on the application's executor. Tasks may block; callers bound them. */
+    public Executor ownThreads() {
+        return listeners;
     }
 
     /** Accepts no more callbacks, and waits for a short time until the current ones are complete. */
@@ -101,7 +133,10 @@ public final class Callbacks implements AutoCloseable {
             to.thread().shutdown();
             to.threads().awaitEnd(CLOSE_NANOS); // first, because tasks that the executor rejects need the pool
         }
-        pool.shutdown();
-        workers.awaitEnd(CLOSE_NANOS - (System.nanoTime() - begun));
+        untaken.forEach(this::takeBack);
+        listeners.close(Math.max(LEAST_CLOSE_NANOS, CLOSE_NANOS - (System.nanoTime() - begun)));
+        pool.close(Math.max(LEAST_CLOSE_NANOS, CLOSE_NANOS - (System.nanoTime() - begun)));
+        timer.shutdownNow();
+        timerThread.awaitEnd(CLOSE_NANOS);
     }
 }

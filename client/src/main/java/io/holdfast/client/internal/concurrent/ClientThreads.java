@@ -3,8 +3,6 @@ package io.holdfast.client.internal.concurrent;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,19 +30,17 @@ public final class ClientThreads {
 
     /** Returns a factory for threads with this name. */
     public ThreadFactory named(String name) {
-        return task -> added(new Thread(null, task, name, STACK_BYTES), name);
+        return task -> added(new Thread(null, task, name, STACK_BYTES));
     }
 
-    /** Returns a factory for fork-join workers whose names have this prefix. */
-    ForkJoinPool.ForkJoinWorkerThreadFactory workers(String name) {
-        return pool -> {
-            ForkJoinWorkerThread worker = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
-            return added(worker, name + "-" + worker.getPoolIndex());
-        };
+    /** Returns how many threads wait neither for a lock nor for a signal or a time. */
+    long runnable() {
+        return created.stream()
+                .filter(thread -> thread.getState() == Thread.State.RUNNABLE)
+                .count();
     }
 
-    private <T extends Thread> T added(T thread, String name) {
-        thread.setName(name);
+    private Thread added(Thread thread) {
         thread.setDaemon(true);
         thread.setContextClassLoader(loader);
         created.removeIf(each -> each.getState() == Thread.State.TERMINATED);

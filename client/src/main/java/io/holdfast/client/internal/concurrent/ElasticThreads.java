@@ -14,16 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks that may block on few threads, and adds threads while tasks wait and none finishes. So a thousand short
- * tasks need no thousand threads, and a blocked task delays the others only for milliseconds.
+ * Runs tasks that may block on few threads, and adds threads while tasks wait behind blocked ones. So a thousand short
+ * tasks need no thousand threads, and a blocked task delays the others only for milliseconds. A fork-join pool would
+ * notice only the waits that are announced to it.
  *
- * <p>The callers bound the tasks, and so the threads: each {@link SerialTask} has at most one. This class is
- * thread-safe.
+ * <p>The callers bound the tasks: each call and each {@link SerialTask} has at most one. This class is thread-safe.
  */
 public final class ElasticThreads implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(ElasticThreads.class);
     private static final int USUAL =
             Math.min(4, Math.max(2, Runtime.getRuntime().availableProcessors()));
+    private static final int MOST_THREADS = 32_767;
     private static final long STALL_MILLIS = 5;
     private static final long IDLE_SECONDS = 10;
 
@@ -44,12 +45,7 @@ public final class ElasticThreads implements Executor {
         this.threads = new ClientThreads(loader);
         this.timer = timer;
         this.pool = new ThreadPoolExecutor(
-                USUAL,
-                Integer.MAX_VALUE,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                threads.named(name));
+                USUAL, MOST_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads.named(name));
     }
 
     /** Runs a task. After {@link #close}, it runs in the calling thread. */
@@ -69,7 +65,7 @@ public final class ElasticThreads implements Executor {
 
     private void run(Runnable task) {
         try {
-            task.run();
+            Owner.runAsNew(task);
         } finally {
             finished.incrementAndGet();
         }
@@ -79,20 +75,25 @@ public final class ElasticThreads implements Executor {
     private void checkSoon() {
         if (!checking.get() && checking.compareAndSet(false, true)) {
             long before = finished.get();
+            long due = submitted.get();
             try {
-                timer.schedule(() -> check(before), STALL_MILLIS, TimeUnit.MILLISECONDS);
+                timer.schedule(() -> check(before, due), STALL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.trace("check rejected after shutdown", e);
+            } catch (OutOfMemoryError e) { // the next task tries again
+                checking.set(false);
             }
         }
     }
 
-    private void check(long finishedBefore) {
+    private void check(long finishedBefore, long submittedBefore) {
         checking.set(false);
         if (pool.getQueue().isEmpty()) {
             return;
         }
-        if (finished.get() == finishedBefore) {
+        boolean isOverdue = pool.getQueue().size() > submitted.get() - submittedBefore;
+        // A thread that spins or reads a socket is runnable, so only the lack of progress reveals it.
+        if (isOverdue && (finished.get() == finishedBefore || threads.runnable() < USUAL)) {
             grow();
         }
         checkSoon();
@@ -102,7 +103,7 @@ public final class ElasticThreads implements Executor {
     private void grow() {
         int size = pool.getPoolSize();
         try {
-            pool.setCorePoolSize(Math.max(USUAL, size + Math.max(1, size / 4)));
+            pool.setCorePoolSize(Math.min(MOST_THREADS, Math.max(USUAL, size + Math.max(1, size / 4))));
         } catch (OutOfMemoryError e) {
             LOG.debug("no further thread; the tasks wait", e);
         } finally {

@@ -3,6 +3,7 @@ package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.dict.CacheListener;
 import io.holdfast.client.dict.EntryChange;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.concurrent.SerialTask;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -106,7 +107,7 @@ final class CacheNotifier<K, V> {
                 return;
             }
             try {
-                call.run();
+                Owner.runApart(call);
             } catch (Throwable e) {
                 LOG.warn("listener of a cache failed; it gets the next change", e);
             }

@@ -96,22 +96,22 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
 
     @Override
     public CompletableFuture<Leadership<V>> campaignAsync(V value) {
-        return campaignAsync(encode(value), WaitCommand.UNBOUNDED, term -> term);
+        return campaignAsync(executor, encode(value), WaitCommand.UNBOUNDED, term -> term);
     }
 
     @Override
     @SuppressWarnings("NullAway") // null stands for a timeout
     public CompletableFuture<@Nullable Leadership<V>> tryCampaignAsync(V value, Duration timeout) {
-        return campaignAsync(encode(value), Timeouts.nanos(timeout), term -> term);
+        return campaignAsync(executor, encode(value), Timeouts.nanos(timeout), term -> term);
     }
 
     /** Campaigns. A term that the future does not deliver, because it was cancelled for example, is resigned. */
     @SuppressWarnings({"FutureReturnValueIgnored", "NullAway"}) // the tasks do not throw; null stands for a timeout
-    <T> CompletableFuture<T> campaignAsync(Value value, long timeoutNanos, Function<RemoteLeadership<V>, T> as) {
+    <T> CompletableFuture<T> campaignAsync(
+            CommandExecutor via, Value value, long timeoutNanos, Function<RemoteLeadership<V>, T> as) {
         BooleanSupplier isLate = lateAfter(timeoutNanos);
         CompletableFuture<T> result = new CompletableFuture<>();
-        CompletableFuture<@Nullable RemoteLeadership<V>> won =
-                executor.awaitAsync(campaignCommand(value, timeoutNanos));
+        CompletableFuture<@Nullable RemoteLeadership<V>> won = via.awaitAsync(campaignCommand(value, timeoutNanos));
         result.whenComplete((term, error) -> won.cancel(false));
         won.whenComplete((term, error) -> {
             if (error != null) {
@@ -119,14 +119,14 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
             } else if (term == null) {
                 result.complete(null);
             } else {
-                term.begin(isLate).thenAccept(inTime -> deliver(term, inTime ? as.apply(term) : null, result));
+                term.begin(isLate).thenAccept(inTime -> deliver(via, term, inTime ? as.apply(term) : null, result));
             }
         });
         return result;
     }
 
-    private <T> void deliver(RemoteLeadership<V> term, T value, CompletableFuture<T> result) {
-        executor.callbacks()
+    private <T> void deliver(CommandExecutor via, RemoteLeadership<V> term, T value, CompletableFuture<T> result) {
+        via.callbacks()
                 .dispatch(
                         () -> {
                             if (!result.complete(value)) {
@@ -166,7 +166,7 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
         return new RepeatedCampaign<>(
                         this,
                         executor,
-                        () -> campaignAsync(encoded, WaitCommand.UNBOUNDED, term -> term),
+                        () -> campaignAsync(executor.onOwnThreads(), encoded, WaitCommand.UNBOUNDED, term -> term),
                         Objects.requireNonNull(listener, "listener"))
                 .start();
     }

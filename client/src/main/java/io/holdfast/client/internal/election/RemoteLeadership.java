@@ -169,7 +169,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
     @Override
     public CompletableFuture<@Nullable Void> awaitEndAsync() {
         CompletableFuture<@Nullable Void> result = new CompletableFuture<>();
-        onEnd(() -> executor.callbacks().dispatch(() -> result.complete(null), rejection -> result.complete(null)));
+        onEnd(() -> executor.callbacks().callListener(() -> result.complete(null)));
         return result;
     }
 

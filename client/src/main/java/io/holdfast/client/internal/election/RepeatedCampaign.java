@@ -74,9 +74,8 @@ final class RepeatedCampaign<V> implements Candidacy {
         executor.client().keeper().later(this::start, PAUSE_NANOS);
     }
 
-    /** Runs a step under the lock, also if the application's executor rejects it: a leader must learn of its loss. */
     private void dispatch(Runnable step) {
-        executor.callbacks().dispatch(() -> locked(step), rejection -> locked(step));
+        executor.callbacks().callListener(() -> locked(step));
     }
 
     private void locked(Runnable step) {

@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
-import io.holdfast.client.internal.concurrent.Callback;
 import io.holdfast.client.internal.concurrent.Callbacks;
+import io.holdfast.client.internal.concurrent.Owner;
+import io.holdfast.client.internal.concurrent.SerialTask;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports changes of the connection state to the listeners on the callback executor, one at a time and in their order.
- * If the application's executor rejects the task, a thread of the client calls the listeners, because they must learn
- * of a lost session.
+ * Reports changes of the connection state. Each listener gets them one at a time and in their order, from a queue of
+ * its own, so that it delays no other listener.
  */
 public final class SessionStateNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStateNotifier.class);
 
+    /** Changes that wait for one listener. Above this number, it misses the oldest ones. */
+    private static final int MOST_CHANGES = 4_096;
+
     private final Callbacks callbacks;
-    private final List<SessionStateListener> listeners = new CopyOnWriteArrayList<>();
-    private final ConcurrentLinkedQueue<Change> changes = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger pendingNotifications = new AtomicInteger();
+    private final List<Recipient> recipients = new CopyOnWriteArrayList<>();
     private SessionState last = SessionState.LOST;
 
     private record Change(SessionState now, SessionState before) {}
@@ -31,11 +32,14 @@ public final class SessionStateNotifier {
     }
 
     public void add(SessionStateListener listener) {
-        listeners.add(listener);
+        recipients.add(new Recipient(listener));
     }
 
     public void remove(SessionStateListener listener) {
-        listeners.remove(listener);
+        recipients.stream()
+                .filter(each -> each.listener.equals(listener))
+                .findFirst()
+                .ifPresent(recipients::remove);
     }
 
     /** Reports a state if it differs from the last one. Does not block. */
@@ -44,11 +48,9 @@ public final class SessionStateNotifier {
             return;
         }
         LOG.info("connection state changed state={} before={}", now, last);
-        changes.add(new Change(now, last));
+        Change change = new Change(now, last);
         last = now;
-        if (pendingNotifications.getAndIncrement() == 0) {
-            callbacks.execute(new Callback(this::notifyAllListeners, rejection -> notifyAllListeners()));
-        }
+        recipients.forEach(recipient -> recipient.add(change));
     }
 
     /** Returns whether the state is the last one that was reported. */
@@ -56,21 +58,34 @@ public final class SessionStateNotifier {
         return last == state;
     }
 
-    /** Reports one change per iteration, so that the counter never exceeds the length of the queue. */
-    private void notifyAllListeners() {
-        do {
-            Change change = changes.poll();
-            if (change != null) {
-                listeners.forEach(listener -> notify(listener, change));
-            }
-        } while (pendingNotifications.decrementAndGet() > 0);
-    }
+    private final class Recipient {
+        final SessionStateListener listener;
+        private final Queue<Change> changes = new LinkedBlockingQueue<>(MOST_CHANGES);
+        private final SerialTask task = new SerialTask(callbacks::callListener, this::deliver);
 
-    private static void notify(SessionStateListener listener, Change change) {
-        try {
-            listener.changed(change.now(), change.before());
-        } catch (Throwable e) { // continue with the other listeners
-            LOG.warn("connection listener failed change={}", change, e);
+        Recipient(SessionStateListener listener) {
+            this.listener = listener;
+        }
+
+        void add(Change change) {
+            while (!changes.offer(change)) {
+                changes.poll();
+            }
+            task.signal();
+        }
+
+        private void deliver() {
+            for (Change change = changes.poll(); change != null && recipients.contains(this); change = changes.poll()) {
+                report(change);
+            }
+        }
+
+        private void report(Change change) {
+            try {
+                Owner.runApart(() -> listener.changed(change.now(), change.before()));
+            } catch (Throwable e) { // continue with the next change
+                LOG.warn("connection listener failed change={}", change, e);
+            }
         }
     }
 }

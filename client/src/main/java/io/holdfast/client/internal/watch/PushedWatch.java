@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.watch;
 
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.concurrent.SerialTask;
 import io.holdfast.client.watch.WatchHandle;
 import java.util.concurrent.Executor;
@@ -70,7 +71,7 @@ public final class PushedWatch implements WatchHandle, Flow.Subscription {
         try {
             if (!hasBegun) {
                 hasBegun = true;
-                target.begun(this);
+                Owner.runApart(() -> target.begun(this));
             }
             deliver(target);
         } catch (Throwable e) {
@@ -95,7 +96,7 @@ public final class PushedWatch implements WatchHandle, Flow.Subscription {
             if (demand.get() != Long.MAX_VALUE) {
                 demand.decrementAndGet();
             }
-            target.accept(batch);
+            Owner.runApart(() -> target.accept(batch));
             buffer.confirm(batch);
         }
         task.signal();
