@@ -106,6 +106,9 @@ public final class ClusterVersions {
     /** Version from which a full history drops the events of its largest user first. */
     public static final int FAIR_HISTORY = 9;
 
+    /** Bound entries can pass from a lost session to the next one of its client. */
+    public static final int KEPT_ENTRIES = 9;
+
     /** Highest version that this release supports. */
     public static final int LATEST = FAIR_HISTORY;
 

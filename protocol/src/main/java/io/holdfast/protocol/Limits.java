@@ -79,6 +79,8 @@ public final class Limits {
     public static final int ACKNOWLEDGED_PER_COMMAND = 8_192;
     /** Outcomes of a lost session that a Hello reports. The Hello must fit into the data allowed before a login. */
     public static final int LOST_RECEIVED = 32_768;
+    /** Tags of bound entries that pass from a lost session to the next one. */
+    public static final int KEPT_TAGS = 1_024;
     /** Maximum number of references to objects in all values that one command stores. */
     public static final int REFERENCES_PER_COMMAND = 4_096;
     /** Maximum number of deliveries of one queue that one session has; 4,000 before cluster version 5. */

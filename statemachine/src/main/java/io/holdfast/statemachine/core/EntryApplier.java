@@ -34,6 +34,7 @@ import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.UnsupportedTableException;
 import io.holdfast.statemachine.store.View;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -206,7 +207,11 @@ public final class EntryApplier {
             case COMMAND -> apply(item.getCommand());
             case OPEN ->
                 context.attempt("open session", () -> context.sessions().open(item.getOpen()));
-            case CLOSE -> end(item.getClose().getSession(), SessionEnded.Reason.CLOSED);
+            case CLOSE ->
+                end(
+                        item.getClose().getSession(),
+                        SessionEnded.Reason.CLOSED,
+                        item.getClose().getKeptTagsList());
             case EXPIRE -> expire(item.getExpire(), term);
             case MARK -> context.result().addMark();
             case REQUEST -> apply(item.getRequest());
@@ -327,13 +332,13 @@ public final class EntryApplier {
             return; // a newer leader had taken over by then, and has renewed the lease of every session
         }
         for (long session : expire.getSessionsList()) {
-            end(session, SessionEnded.Reason.EXPIRED);
+            end(session, SessionEnded.Reason.EXPIRED, List.of());
         }
     }
 
-    private void end(long session, SessionEnded.Reason reason) {
+    private void end(long session, SessionEnded.Reason reason, List<Long> keptTags) {
         SessionId ending = new SessionId(session);
-        context.attempt("end " + ending, () -> context.deferred().sessionEnds().begin(ending, reason));
+        context.attempt("end " + ending, () -> context.deferred().sessionEnds().begin(ending, reason, keptTags));
     }
 
     private void fireTimers() {

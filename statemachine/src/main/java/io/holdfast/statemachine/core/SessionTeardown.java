@@ -53,6 +53,11 @@ final class SessionTeardown {
 
     /** Begins to end a session, if it is open, and continues as far as the entry has work for it. */
     void begin(SessionId session, SessionEnded.Reason reason) {
+        begin(session, reason, List.of());
+    }
+
+    /** Begins to end a session whose bound entries with these tags stay for the next session of its client. */
+    void begin(SessionId session, SessionEnded.Reason reason, List<Long> keptTags) {
         SessionRow row = Sessions.find(context.rows(), session);
         if (row == null) {
             return;
@@ -61,6 +66,7 @@ final class SessionTeardown {
         context.rows().update(Tables.SESSIONS, Sessions.key(session), ending);
         SessionEndRow end = SessionEndRow.newBuilder()
                 .setExpired(reason == SessionEnded.Reason.EXPIRED)
+                .addAllKeptTags(context.version() >= ClusterVersions.KEPT_ENTRIES ? keptTags : List.of())
                 .build();
         context.rows().insert(Tables.SESSION_ENDS, Tables.SESSION_ENDS.key(session.value()), end);
         onEnding.accept(session);

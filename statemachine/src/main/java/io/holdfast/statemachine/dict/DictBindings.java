@@ -4,14 +4,17 @@ package io.holdfast.statemachine.dict;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.DictBinding;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictHolderRow;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
+import io.holdfast.statemachine.rows.SessionEndRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
 
@@ -104,6 +107,27 @@ record DictBindings(ApplyContext context, ObjectId object) {
                             holder.toBuilder().setHead(head).build());
         }
         return rows.stream().map(row -> row.row().getKey()).toList();
+    }
+
+    /** Returns the deadline of an entry that stays for the successor of its ending session; 0 if it does not stay. */
+    long keptUntil(DictEntryRow entry) {
+        if (context.version() < ClusterVersions.KEPT_ENTRIES || entry.getTag() == 0) {
+            return 0;
+        }
+        SessionEndRow end = context.rows().get(Tables.SESSION_ENDS, Tables.SESSION_ENDS.key(entry.getSession()));
+        if (end == null || !end.getKeptTagsList().contains(entry.getTag())) {
+            return 0;
+        }
+        long ttl = context.rows()
+                .require(Tables.SESSIONS, Tables.SESSIONS.key(entry.getSession()))
+                .getTtl();
+        long deadline = context.timers().deadlineIn(ttl);
+        return entry.getDeadline() == 0 ? deadline : Math.min(deadline, entry.getDeadline());
+    }
+
+    /** Returns whether an entry has outlived its session for a command with this binding. */
+    static boolean isKeptFor(DictEntryRow entry, DictBinding binding) {
+        return entry.getSession() == 0 && entry.getTag() != 0 && entry.getTag() == binding.getTag();
     }
 
     private static Key bindingKey(DictRow dict, DictEntryRow entry) {

@@ -267,7 +267,12 @@ final class DictEditor {
             }
             for (Value key : keys) {
                 DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
-                remove(key, entry, EntryRemoved.Cause.SESSION);
+                long deadline = bindings().keptUntil(entry);
+                if (deadline == 0) {
+                    remove(key, entry, EntryRemoved.Cause.SESSION);
+                } else {
+                    keep(key, entry, deadline);
+                }
                 weight += ValueWeight.moved(entry.getValue());
                 if (weight >= Limits.PAGE_BYTES || !context.mayContinue()) {
                     return !bindings().isHolder(session);
@@ -275,6 +280,16 @@ final class DictEditor {
             }
         }
         return true;
+    }
+
+    /** Replaces the session of an entry by a deadline. This is no write, so it has no event. */
+    private void keep(Value key, DictEntryRow bound, long deadline) {
+        DictEntryRow kept =
+                bound.toBuilder().clearSession().setDeadline(deadline).build();
+        context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), kept);
+        unbind(bound);
+        removeExpiry(bound);
+        addExpiry(key, kept);
     }
 
     // Expiry.

@@ -96,6 +96,10 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
             return refusal;
         }
         DictEntryRow previous = entries.find(command.getKey());
+        if (previous != null && binding != null && DictBindings.isKeptFor(previous, binding)) {
+            entries.put(command.getKey(), command.getValue(), command.getTtlNanos(), binding, previous);
+            return reply(null, true);
+        }
         if (previous != null) {
             return reply(previous, false);
         }
@@ -121,7 +125,8 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     }
 
     private static boolean isBound(DictEntryRow entry, SessionId session, DictBinding binding) {
-        return entry.getSession() == session.value() && entry.getTag() == binding.getTag();
+        return (entry.getSession() == session.value() && entry.getTag() == binding.getTag())
+                || DictBindings.isKeptFor(entry, binding);
     }
 
     private static CommandOutcome replace(

@@ -7,6 +7,8 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.RestoredState;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.history.Watcher;
+import io.holdfast.statemachine.log.CloseSession;
+import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import java.util.List;
@@ -68,6 +70,51 @@ class BoundEntryTest {
         Watcher watcher = Watcher.of(script, "D");
         script.play("a dict.put D 'k' 1 bound 0 | a done").play("close a | -");
         assertThat(watcher.next()).isEqualTo("D put 'k'=1; D removed 'k' by session");
+    }
+
+    private static void closeKeeping(Script script, Long... tags) {
+        script.applyAll(LogItem.newBuilder()
+                .setClose(CloseSession.newBuilder()
+                        .setSession(script.session("a").value())
+                        .addAllKeptTags(List.of(tags)))
+                .build());
+    }
+
+    @Test
+    void keptEntry_passesToAWriteWithItsTag_orExpires() {
+        script.play("""
+                a dict.put D 'passes' 1 bound 7   | a done
+                a dict.put D 'closed' 1 bound 8   | a done
+                a dict.put D 'left' 1 bound 9     | a done
+                a dict.put D 'other' 1 bound 6    | a done
+                a dict.put D 'untagged' 1 bound 0 | a done
+                """);
+        Watcher watcher = Watcher.of(script, "D");
+        closeKeeping(script, 0L, 7L, 8L, 9L);
+        assertThat(watcher.next()).contains("'other'", "'untagged'").doesNotContain("'passes'", "'closed'", "'left'");
+
+        script.play("""
+                restart                                 | -
+                b dict.putIfAbsent D 'passes' 2         | b not 1
+                b dict.putIfAbsent D 'passes' 2 bound 8 | b not 1
+                b dict.putIfAbsent D 'passes' 2 bound 7 | b done
+                c dict.putIfAbsent D 'passes' 3 bound 7 | c not 2
+                b dict.remove D 'closed' bound 7        | b not
+                b dict.remove D 'closed' bound 8        | b done 1
+                """);
+        assertThat(DictText.of(script, "D")).isEqualTo("'passes'=2 'left'=1");
+        script.tick(3_600 * Script.SECOND);
+        assertThat(DictText.of(script, "D")).isEqualTo("'passes'=2");
+        script.play("close b | -");
+        assertThat(DictText.of(script, "D")).isEmpty();
+    }
+
+    @Test
+    void earlierVersion_keepsNoEntry() {
+        Script old = new Script().version(ClusterVersions.KEPT_ENTRIES - 1);
+        old.play("a open D dict | a created").play("a dict.put D 'k' 1 bound 7 | a done");
+        closeKeeping(old, 7L);
+        assertThat(DictText.of(old, "D")).isEmpty();
     }
 
     @Test

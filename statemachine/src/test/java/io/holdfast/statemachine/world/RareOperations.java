@@ -32,6 +32,7 @@ public final class RareOperations {
         lockAndCondition();
         barrier();
         expiry();
+        keptEntries();
         refusals();
         longList();
         quotas();
@@ -135,6 +136,16 @@ public final class RareOperations {
                 + run.getBarrier().getRunAction().getRound() + " } }");
         done(barrier + " reset {} }");
         done(barrier + " abort {} }");
+    }
+
+    private void keptEntries() {
+        String dict = "dict { object: " + open("rare/kept", "dict {}");
+        String put = dict + " binding { tag: 7 } put_if_absent { key { integer: %d } value { integer: 1 } } }";
+        long lost = log.open(0);
+        List.of(1, 2, 3).forEach(key -> done(lost, put.formatted(key)));
+        log.close(lost, 7);
+        done(put.formatted(1));
+        done(dict + " remove { key { integer: 2 } if_bound { tag: 7 } } }");
     }
 
     private void expiry() {

@@ -101,6 +101,11 @@ final class RecordingLog {
                 .orElse(Outcome.getDefaultInstance());
     }
 
+    /** Closes a session, and keeps its bound entries with a tag. */
+    void close(long session, long keptTag) {
+        apply("close { session: " + session + " kept_tags: " + keptTag + " }");
+    }
+
     /** Runs a garbage collection to its end. */
     void collect() {
         apply("collect { rows_an_entry: 100 }");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.stream;
 
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.statemachine.log.AcknowledgeOutcomes;
 import io.holdfast.statemachine.log.CloseSession;
@@ -12,7 +13,13 @@ final class LogItems {
     private LogItems() {}
 
     static LogItem close(SessionId session) {
-        CloseSession.Builder close = CloseSession.newBuilder().setSession(session.value());
+        return close(session, List.of());
+    }
+
+    static LogItem close(SessionId session, List<Long> keptTags) {
+        CloseSession.Builder close = CloseSession.newBuilder()
+                .setSession(session.value())
+                .addAllKeptTags(keptTags.subList(0, Math.min(keptTags.size(), Limits.KEPT_TAGS)));
         return LogItem.newBuilder().setClose(close).build();
     }
 

@@ -2,6 +2,7 @@
 package io.holdfast.server.gateway.stream;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Hello;
@@ -180,7 +181,8 @@ final class SessionHandshake {
             before.stream().refuse("The client has a newer connection that waits for its session.", true);
         }
         if (!row.getEnding()) {
-            batcher.add(GatewayRequest.Append.of(LogItems.close(lost)));
+            boolean mayKeep = term.kernel().version() >= ClusterVersions.KEPT_ENTRIES;
+            batcher.add(GatewayRequest.Append.of(LogItems.close(lost, mayKeep ? hello.getKeptTagsList() : List.of())));
         }
     }
 
