@@ -17,7 +17,8 @@ public enum ConnectionState {
      */
     SUSPENDED,
     /**
-     * The session has ended. The cluster releases everything that it held. The client opens a new session.
+     * The session has ended. The cluster releases everything that it held. The client opens a new session. A client
+     * that {@linkplain HoldfastClientBuilder#connectLazily connects lazily} begins in this state.
      */
     LOST,
     /** The application has closed the client. */

@@ -142,11 +142,16 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
             ChannelSecurity security,
             @Nullable Executor callbackExecutor,
             DynamicCodec codec,
-            List<ConnectionListener> listeners) {
+            List<ConnectionListener> listeners,
+            boolean isLazy) {
         HoldfastClient client = new HoldfastClient(options, security, callbackExecutor, codec, listeners);
         boolean started = false;
         try {
-            client.keeper.start();
+            if (isLazy) {
+                client.keeper.startLazily();
+            } else {
+                client.keeper.start();
+            }
             started = true;
             return client;
         } catch (InterruptedException e) {

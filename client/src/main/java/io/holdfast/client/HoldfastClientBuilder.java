@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *         .connect();
  * }</pre>
  *
- * <p>Each method validates its argument immediately. Only {@link #connect} uses the network. A builder is not
- * thread-safe.
+ * <p>Each method validates its argument immediately. Only {@link #connect} and {@link #connectLazily} use the network.
+ * A builder is not thread-safe.
  */
 public final class HoldfastClientBuilder {
     private List<String> addresses = List.of();
@@ -103,8 +103,7 @@ public final class HoldfastClientBuilder {
      * @throws IllegalArgumentException if the token is malformed
      */
     public HoldfastClientBuilder token(String token) {
-        String header = ChannelSecurity.bearer(token);
-        this.authorization = () -> header;
+        this.authorization = ChannelSecurity.fixedToken(token);
         return this;
     }
 
@@ -168,7 +167,7 @@ public final class HoldfastClientBuilder {
     }
 
     /**
-     * Sets how long {@link #connect} waits for a session. After a session was lost, each call waits for the next one
+     * Sets how long {@link #connect} waits for a session. While the client has no session, each call waits for one
      * for the same time, beginning with the call.
      *
      * @param timeout positive; {@code ChronoUnit.FOREVER.getDuration()} for no limit. Default: 30 s
@@ -259,6 +258,25 @@ public final class HoldfastClientBuilder {
      *     credentials would be sent without TLS
      */
     public HoldfastClient connect() {
+        return start(false);
+    }
+
+    /**
+     * Returns a client without waiting for the cluster, for a program that may start before it. The client connects in
+     * the background until it is closed, also if the cluster refuses its credentials.
+     *
+     * <p>Until then, it behaves like a client that has lost its session: its state is {@link ConnectionState#LOST}, and
+     * each call waits for a session until the {@linkplain #connectTimeout connect timeout}. Opening an object is such a
+     * call.
+     *
+     * @throws IllegalArgumentException if no address was specified, if a file for TLS is not usable, or if the
+     *     credentials would be sent without TLS
+     */
+    public HoldfastClient connectLazily() {
+        return start(true);
+    }
+
+    private HoldfastClient start(boolean isLazy) {
         if (addresses.isEmpty()) {
             throw noAddress();
         }
@@ -274,7 +292,7 @@ public final class HoldfastClientBuilder {
                 maxQueuedCalls,
                 nanoTime,
                 new Observers(List.copyOf(observers)));
-        return HoldfastClient.start(options, security, callbackExecutor, codec, listeners);
+        return HoldfastClient.start(options, security, callbackExecutor, codec, listeners, isLazy);
     }
 
     private static IllegalArgumentException noAddress() {

@@ -67,7 +67,8 @@ public final class StaleReads implements AutoCloseable {
     private static final class Failures {
         final Set<String> clusters = new LinkedHashSet<>();
         final List<String> reasons = new ArrayList<>();
-        boolean hasBusyNode;
+        /** True if a node was busy, or a new channel may have newer credentials. */
+        boolean mayPass;
     }
 
     /**
@@ -99,7 +100,7 @@ public final class StaleReads implements AutoCloseable {
                     return read;
                 }
             }
-            if (!failures.hasBusyNode || System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS)) {
+            if (!failures.mayPass || System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS)) {
                 throw keeper.cluster().unread(failures.clusters, String.join("; ", failures.reasons));
             }
             pause();
@@ -123,6 +124,7 @@ public final class StaleReads implements AutoCloseable {
 
     /** Returns the answer of a node. Returns null if it has no usable one, and records the reason. */
     private @Nullable StaleReadAnswer readAt(Route route, StaleReadRequest request, Failures failures) {
+        boolean isReused = open.containsKey(route);
         Node node;
         try {
             node = node(route);
@@ -143,8 +145,9 @@ public final class StaleReads implements AutoCloseable {
             failures.reasons.add(route + ": " + node.failure(channels, e.getStatus()) + " ("
                     + Timeouts.words(System.nanoTime() - begun) + ")");
             if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                failures.hasBusyNode = true;
+                failures.mayPass = true;
             } else {
+                failures.mayPass |= isReused && e.getStatus().getCode() == Status.Code.UNAUTHENTICATED;
                 node.progress().passOver();
                 forget(route);
             }

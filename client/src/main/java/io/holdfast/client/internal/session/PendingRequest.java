@@ -2,8 +2,12 @@
 package io.holdfast.client.internal.session;
 
 import com.google.protobuf.MessageOrBuilder;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Request;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +53,7 @@ public final class PendingRequest extends CompletableFuture<Completion> implemen
     private final AtomicBoolean inWindow = new AtomicBoolean(true);
     private volatile @Nullable Request request;
     private volatile @Nullable Consumer<Completion> recorder;
+    private volatile @Nullable Refusal givenUp;
     /**
      * Time of submission. This field and the size are written before the request is added to the outbox, which
      * publishes them to the sending thread.
@@ -186,8 +191,50 @@ public final class PendingRequest extends CompletableFuture<Completion> implemen
         }
     }
 
+    /** Has the {@link #placeholder} sent from now on, and reports its refusal with this text. */
+    void giveUp(String reason) {
+        givenUp = Refusal.newBuilder()
+                .setCode(RefusalCode.INVALID_ARGUMENT)
+                .setDetail(reason)
+                .build();
+    }
+
+    boolean isGivenUp() {
+        return givenUp != null;
+    }
+
+    /**
+     * Returns a message with the number of this request and no operation, so that the sequence has no gap. The cluster
+     * refuses it, or returns the outcome of the command if that has arrived after all.
+     */
+    Request placeholder() {
+        Request.Builder empty = request().toBuilder();
+        if (isQuery()) {
+            empty.getQueryBuilder().clearQuestion();
+        } else {
+            empty.getCommandBuilder().clearOperation().clearGuards();
+        }
+        return empty.build();
+    }
+
+    private static Completion withReason(Completion result, Refusal reason) {
+        if (result instanceof Completion.CommandOutcome decided
+                && decided.outcome().getRefused().getCode() == RefusalCode.UNSUPPORTED) {
+            return new Completion.CommandOutcome(
+                    Outcome.newBuilder().setRefused(reason).build());
+        }
+        if (result instanceof Completion.QueryAnswer answered
+                && answered.received().hasRefused()) {
+            return new Completion.QueryAnswer(
+                    Answer.newBuilder().setRefused(reason).build());
+        }
+        return result;
+    }
+
     @Override
-    public boolean complete(Completion completion) {
+    public boolean complete(Completion result) {
+        Refusal reason = givenUp;
+        Completion completion = reason == null ? result : withReason(result, reason);
         arrived(completion);
         boolean first = super.complete(completion);
         Thread thread = waiting;

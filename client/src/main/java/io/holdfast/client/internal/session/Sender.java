@@ -297,7 +297,7 @@ final class Sender {
     private Request requestFor(PendingRequest pending) {
         Connection over = active;
         if (over == null || pending.isQuery() || pending.number() > over.received()) {
-            return pending.request();
+            return pending.isGivenUp() ? pending.placeholder() : pending.request();
         }
         return Request.newBuilder()
                 .setRecall(Recall.newBuilder().setSequence(pending.number()))

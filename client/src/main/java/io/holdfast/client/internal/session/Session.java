@@ -36,6 +36,7 @@ public final class Session {
     private final Outbox outbox = new Outbox();
     private final InFlight inFlight = new InFlight();
     private final Acknowledgements received = new Acknowledgements();
+    private final StreamCuts cuts = new StreamCuts(inFlight);
     private final Sender sender = new Sender(this, outbox, inFlight, received);
     private volatile List<Long> lostReceived = List.of();
     private volatile SessionLimits limits = SessionLimits.UNKNOWN;
@@ -140,7 +141,12 @@ public final class Session {
         }
     }
 
+    StreamCuts cuts() {
+        return cuts;
+    }
+
     void attach(Connection connection) {
+        cuts.resumed(connection.received());
         sender.attach(connection);
     }
 

@@ -34,10 +34,12 @@ public final class SessionKeeper implements AutoCloseable {
     private static final long GOOD_CONNECTION_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long CLOSE_MILLIS = 1_500;
+    private static final long FIRST_WARNING_NANOS = Duration.ofSeconds(20).toNanos();
 
     private final SessionOptions options;
     private final SessionStateNotifier notifier;
     private final SessionThread thread;
+    private final boolean hasFixedToken;
     private final CompletableFuture<Void> firstOpened = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -55,6 +57,7 @@ public final class SessionKeeper implements AutoCloseable {
     public SessionKeeper(SessionOptions options, Channels channels, SessionStateNotifier notifier) {
         this.options = options;
         this.notifier = notifier;
+        this.hasFixedToken = channels.hasFixedToken();
         this.thread = new SessionThread("holdfast-session-" + options.clientName(), this::failConnect);
         this.session = new Session(options.nanoTime(), options.maxQueued(), options.observers());
         Connection.Events events = new SessionEvents(this, thread, channels);
@@ -65,16 +68,29 @@ public final class SessionKeeper implements AutoCloseable {
         this.monitor = new SessionMonitor(this, search, keepAlives, attempts, notifier);
     }
 
+    /** Begins to connect. Does not block. */
+    public void startLazily() {
+        thread.post(search::seek);
+        thread.post(monitor::start);
+        later(this::warnWithoutSession, FIRST_WARNING_NANOS);
+    }
+
+    /** Reports wrong addresses even if the program makes no call. */
+    private void warnWithoutSession() {
+        if (!firstOpened.isDone()) {
+            LOG.warn("no session yet, still trying attempts={}", attempts.text());
+        }
+    }
+
     /**
-     * Starts the session thread. Waits until the first session is open.
+     * Begins to connect, and waits until the first session is open.
      *
      * @throws ClusterUnavailableException if no session is open when the connect timeout expires, or the cluster
      *     refuses it
      */
     public void start() throws InterruptedException {
         long begun = now();
-        thread.post(search::seek);
-        thread.post(monitor::start);
+        startLazily();
         try {
             firstOpened.get(Timeouts.nanos(options.connectTimeout()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
@@ -102,6 +118,11 @@ public final class SessionKeeper implements AutoCloseable {
     /** Adds a listener for later changes of the state, for the life of the client. */
     public void addListener(SessionStateListener listener) {
         notifier.add(listener);
+    }
+
+    /** Returns whether the credentials are a constant token, which never becomes valid again after a refusal. */
+    public boolean hasFixedToken() {
+        return hasFixedToken;
     }
 
     public boolean isClosing() {
@@ -266,6 +287,9 @@ public final class SessionKeeper implements AutoCloseable {
 
     void broken(Connection from, Status status) {
         LOG.debug("{} has ended: {}", from, status);
+        if (search.welcomed() != null) {
+            from.session().cuts().cut(from.address(), status);
+        }
         search.broken(from, status, now() - from.helloAt() > GOOD_CONNECTION_NANOS);
     }
 

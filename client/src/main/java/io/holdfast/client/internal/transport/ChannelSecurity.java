@@ -63,6 +63,18 @@ public final class ChannelSecurity {
         return "Bearer " + token;
     }
 
+    /** Returns the source of the header for a token that never changes. */
+    public static Supplier<String> fixedToken(String token) {
+        String header = bearer(token);
+        return (FixedToken) () -> header;
+    }
+
+    private interface FixedToken extends Supplier<String> {}
+
+    boolean hasFixedToken() {
+        return authorization instanceof FixedToken;
+    }
+
     /**
      * Returns the source of the header for the token in a file. While the file is being replaced, it returns the last
      * one.

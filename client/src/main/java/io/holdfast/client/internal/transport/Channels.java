@@ -32,6 +32,11 @@ public interface Channels extends AutoCloseable {
         return ConnectFailure.text(status, step);
     }
 
+    /** Returns whether all channels send the same token. */
+    default boolean hasFixedToken() {
+        return false;
+    }
+
     /** Releases shared resources. All channels must be shut down before. */
     @Override
     void close();

@@ -55,7 +55,7 @@ public final class ConnectFailure {
     }
 
     /** Returns the status on one line, without a stack trace. */
-    private static String detail(Status status) {
+    public static String detail(Status status) {
         Throwable cause = rootOf(status.getCause());
         String description = status.getDescription() == null ? "" : ": " + status.getDescription();
         String reason = cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage();

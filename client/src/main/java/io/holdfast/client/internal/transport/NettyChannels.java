@@ -124,6 +124,11 @@ public final class NettyChannels implements Channels {
         return security.failure(status, step);
     }
 
+    @Override
+    public boolean hasFixedToken() {
+        return security.hasFixedToken();
+    }
+
     private Channel connection(NodeAddress entry, boolean isRelayed, ConnectProgress progress) {
         Channel connection = sockets.newChannel();
         connection.pipeline().addFirst(new ConnectHandler(entry, names, progress));
