@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.shedlock.HoldfastLockProvider;
+import java.time.Clock;
 import java.time.Duration;
+import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
@@ -49,6 +51,24 @@ class ShedLockIT extends AbstractExtensibleLockProviderIntegrationTest {
         expired.unlock();
 
         assertLocked("job");
+    }
+
+    @Test
+    void stepOfTheWallClock_neitherLengthensNorShortensALock() {
+        SimpleLock plain = provider.lock(lockConfig("plain")).orElseThrow();
+        SimpleLock kept = provider.lock(lockConfig("kept", Duration.ofHours(2), Duration.ofHours(1)))
+                .orElseThrow();
+        try {
+            ClockProvider.setClock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-5)));
+            plain.unlock();
+            ClockProvider.setClock(Clock.offset(Clock.systemUTC(), Duration.ofHours(5)));
+            kept.unlock();
+        } finally {
+            ClockProvider.setClock(Clock.systemUTC());
+        }
+
+        assertUnlocked("plain");
+        assertLocked("kept");
     }
 
     @Test

@@ -20,7 +20,10 @@ import org.springframework.integration.support.locks.LockRegistry;
 public final class HoldfastLockRegistry implements LockRegistry {
     private final Holds holds;
 
-    /** Opens the lock table with this name, and creates it if it does not exist. The caller closes the client. */
+    /**
+     * Opens the lock table with this name, and creates it if it does not exist. If the client has no session, or the
+     * table is deleted, the next acquire does this. The caller closes the client.
+     */
     public HoldfastLockRegistry(HoldfastClient client, String name) {
         this.holds = new Holds(client, name);
     }

@@ -3,7 +3,11 @@ package io.holdfast.spring.integration;
 
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.errors.LeaseLostException;
+import io.holdfast.client.errors.ObjectDeletedException;
+import io.holdfast.client.errors.PermissionDeniedException;
+import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedLockTable;
@@ -11,6 +15,7 @@ import io.holdfast.client.lock.SharedMutex;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,9 +34,17 @@ final class Holds {
     /** Interval at which a waiting holder checks its connection. */
     private static final long CHECK_MILLIS = 20;
 
+    /** Number of deleted tables and lost sessions after which one acquire fails. */
+    private static final int MOST_FAILURES = 10;
+
     private final HoldfastClient client;
-    private final SharedLockTable table;
+    private final String name;
     private final Map<Owner, Hold> held = new ConcurrentHashMap<>();
+
+    /** The table; null until the next acquire opens it. */
+    private volatile @Nullable SharedLockTable table;
+
+    private volatile boolean renews;
 
     private record Owner(String key, Thread thread) {
         Owner(String key) {
@@ -40,9 +53,9 @@ final class Holds {
     }
 
     /** Grant of a thread, its lease or null, and the number of its acquires. */
-    private record Hold(LockHandle handle, @Nullable Duration lease, int count) {
+    private record Hold(LockHandle handle, @Nullable Duration lease, int count, Renewal renewal) {
         Hold plus(int acquires) {
-            return new Hold(handle, lease, Math.addExact(count, acquires));
+            return new Hold(handle, lease, Math.addExact(count, acquires), renewal);
         }
     }
 
@@ -54,7 +67,13 @@ final class Holds {
 
     Holds(HoldfastClient client, String name) {
         this.client = client;
-        this.table = client.locks(name);
+        this.name = Objects.requireNonNull(name, "name");
+        this.table = client.sessionId() == 0 ? null : client.locks(name);
+    }
+
+    /** Sets whether later leases are renewed while their threads hold them. */
+    void renewLeases(boolean enabled) {
+        renews = enabled;
     }
 
     /** Returns the key of a lock. Other types are refused, because their text may differ between processes. */
@@ -65,8 +84,17 @@ final class Holds {
         throw new IllegalArgumentException("The key of a lock must be a String: " + key);
     }
 
-    SharedMutex lock(String key) {
-        return table.get(key);
+    String name() {
+        return name;
+    }
+
+    private SharedMutex lock(String key) {
+        SharedLockTable open = table;
+        if (open == null) {
+            open = client.locks(name);
+            table = open;
+        }
+        return open.get(key);
     }
 
     /** Returns whether the calling thread has acquired the lock. A repeated acquire keeps the lease of the first. */
@@ -79,11 +107,32 @@ final class Holds {
             held.put(new Owner(key), hold.plus(1));
             return true;
         }
-        LockHandle handle = acquire.from(lease == null ? lock(key) : lock(key).withLease(lease));
+        LockHandle handle = grant(key, lease, acquire);
         if (handle != null) {
-            held.put(new Owner(key), new Hold(handle, lease, 1));
+            Renewal renewal = new Renewal(handle);
+            held.put(new Owner(key), new Hold(handle, lease, 1, renewal));
+            if (renews && lease != null) {
+                renewal.keep(lease);
+            }
         }
         return handle != null;
+    }
+
+    /** Continues the wait in the next session, or in a new table with the same name. */
+    private <E extends Exception> @Nullable LockHandle grant(String key, @Nullable Duration lease, Acquire<E> acquire)
+            throws E {
+        for (int failures = 1; ; failures++) {
+            try {
+                return acquire.from(lease == null ? lock(key) : lock(key).withLease(lease));
+            } catch (ObjectDeletedException | SessionLostException e) {
+                if (e instanceof ObjectDeletedException) {
+                    table = null;
+                }
+                if (failures == MOST_FAILURES) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Asks the cluster, because only it has a record of a forced release. */
@@ -95,10 +144,10 @@ final class Holds {
                 .tryAcquireAsync(Duration.ZERO)
                 .thenCompose(again -> again == null
                         ? CompletableFuture.completedFuture(false)
-                        : again.releaseAsync().thenApply(released -> again.token() == handle.token()));
+                        : giveBack(again).thenApply(released -> again.token() == handle.token()));
         try {
             return awaitWhileConnected(isSameGrant) && join(isSameGrant) && handle.isHeld();
-        } catch (LeaseLostException | SessionLostException e) {
+        } catch (LeaseLostException | SessionLostException | ObjectDeletedException e) {
             return false;
         }
     }
@@ -110,17 +159,32 @@ final class Holds {
             return;
         }
         held.remove(new Owner(key));
+        hold.renewal().stop();
         boolean wasHeld = hold.handle().isHeld();
-        CompletableFuture<?> release = hold.handle().releaseAsync();
+        CompletableFuture<?> release = giveBack(hold.handle());
         try {
             if (awaitWhileConnected(release)) {
                 join(release);
             } else if (!wasHeld) {
                 throw new ConcurrentModificationException(lost(key));
             }
-        } catch (LeaseLostException | SessionLostException e) {
+        } catch (LeaseLostException | SessionLostException | ObjectDeletedException e) {
             throw new ConcurrentModificationException(lost(key), e);
+        } catch (CallbackRejectedException e) {
+            // The lock is released. Only the callback executor has stopped, as at a shutdown.
         }
+    }
+
+    /** Releases a grant. Repeats a refused release each second while the session lasts, because no caller can. */
+    private static CompletableFuture<?> giveBack(LockHandle handle) {
+        return handle.releaseAsync().whenComplete((nothing, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause instanceof PermissionDeniedException || cause instanceof ResourceExhaustedException) {
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
+                    CompletableFuture<?> unused = giveBack(handle);
+                });
+            }
+        });
     }
 
     /** Extends the lease of the calling thread's hold. If the lease is null, the hold gets its own lease again. */
@@ -129,11 +193,17 @@ final class Holds {
         Duration next = lease == null ? hold.lease() : lease;
         try {
             if (next != null) {
+                if (renews && next.compareTo(Duration.ZERO) > 0) {
+                    hold.renewal().keep(next); // first, so that no renewal of a shorter lease follows
+                }
                 hold.handle().extendLease(next);
+                if (hold.lease() == null) {
+                    held.put(new Owner(key), new Hold(hold.handle(), next, hold.count(), hold.renewal()));
+                }
             } else if (!isConfirmed(hold.handle())) {
                 throw new IllegalStateException(lost(key));
             }
-        } catch (LeaseLostException | SessionLostException e) {
+        } catch (LeaseLostException | SessionLostException | ObjectDeletedException e) {
             throw new IllegalStateException(lost(key), e);
         }
     }

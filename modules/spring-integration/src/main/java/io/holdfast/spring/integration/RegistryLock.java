@@ -45,7 +45,9 @@ class RegistryLock implements Lock {
 
     final boolean tryAcquire(Duration timeout, @Nullable Duration lease) throws InterruptedException {
         requireNoInterrupt();
-        return holds.acquire(key, lease, lock -> lock.tryAcquire(timeout));
+        long begun = System.nanoTime();
+        Duration wait = timeout.isNegative() ? Duration.ZERO : timeout;
+        return holds.acquire(key, lease, lock -> lock.tryAcquire(wait.minusNanos(System.nanoTime() - begun)));
     }
 
     /** Checks the status here, because a repeated acquire does not wait. */
@@ -67,6 +69,6 @@ class RegistryLock implements Lock {
 
     @Override
     public final String toString() {
-        return holds.lock(key).toString();
+        return "RegistryLock['" + holds.name() + "', key '" + key + "']";
     }
 }

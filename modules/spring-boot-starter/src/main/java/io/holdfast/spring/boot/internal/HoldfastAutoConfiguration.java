@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -22,10 +23,12 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(HoldfastProperties.class)
 @Import({Boot3Health.class, Boot4Health.class, ClientMeters.class, LockRegistries.class, ShedLockProvider.class})
 public final class HoldfastAutoConfiguration {
-    /**
-     * Connects. Spring closes the client after it has stopped servers and schedulers, and destroyed the beans that use
-     * the client. The cluster then releases the locks of this instance at once.
-     */
+    @Bean
+    static ClientShutdown holdfastClientShutdown() {
+        return new ClientShutdown();
+    }
+
+    /** Connects. {@link ClientShutdown} closes the client. */
     @Bean
     @ConditionalOnMissingBean
     HoldfastClient holdfastClient(
@@ -37,12 +40,15 @@ public final class HoldfastAutoConfiguration {
         HoldfastProperties.given(environment.getProperty("spring.application.name"))
                 .ifPresent(builder::clientName);
         properties.applyTo(builder);
+        if (!Binder.get(environment).bind("holdfast.addresses", String[].class).isBound()) {
+            HoldfastProperties.given(environment.getProperty("HOLDFAST_ENDPOINTS")).ifPresent(builder::addresses);
+        }
         Optional<String> bundle = HoldfastProperties.given(properties.ssl().bundle());
         if (Optional.ofNullable(properties.ssl().enabled()).orElse(bundle.isPresent())) {
             builder.tls(bundle.map(name -> BundleTls.following(bundles.getObject(), name))
                     .orElseGet(TlsOptions::systemTrust));
         }
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.connect();
+        return properties.lazy() ? builder.connectLazily() : builder.connect();
     }
 }

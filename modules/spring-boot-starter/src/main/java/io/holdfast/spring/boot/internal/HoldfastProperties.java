@@ -18,7 +18,7 @@ import org.springframework.boot.convert.DurationUnit;
  * Properties of the client. A misspelled one stops the application, because it may be a credential or a TLS setting.
  *
  * @param enabled Set to false for an application without a client, for example in a test.
- * @param addresses Client addresses of some or all nodes, as host:port.
+ * @param addresses Client addresses of some or all nodes, as host:port. Without it, HOLDFAST_ENDPOINTS applies.
  * @param clientName Name of this client that inspections show. The default is spring.application.name.
  * @param hostName Host that inspections show. The default is the name of this host.
  * @param ttl Time for which a disconnected client keeps its locks. A number without a unit means seconds.
@@ -33,6 +33,9 @@ import org.springframework.boot.convert.DurationUnit;
  * @param ssl TLS settings.
  * @param lockRegistry Name of the lock table of the LockRegistry bean.
  * @param shedlock Name of the dict of the LockProvider bean.
+ * @param lazy Set to true to start without the cluster. The client then connects in the background.
+ * @param shutdownTimeout Time for which the client stays open for tasks that outlive the shutdown of their executors. A
+ *     number without a unit means seconds.
  */
 @ConfigurationProperties(prefix = "holdfast", ignoreUnknownFields = false)
 public record HoldfastProperties(
@@ -58,7 +61,9 @@ public record HoldfastProperties(
         @DefaultValue("false") boolean insecure,
         @DefaultValue Ssl ssl,
         @DefaultValue("spring/locks") String lockRegistry,
-        @DefaultValue("shedlock") String shedlock) {
+        @DefaultValue("shedlock") String shedlock,
+        @DefaultValue("false") boolean lazy,
+        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS) Duration shutdownTimeout) {
     /**
      * TLS settings.
      *
