@@ -39,6 +39,7 @@ public final class Samples implements AutoCloseable {
     /** Counts since the start. A histogram maps each bound in milliseconds to the number of events up to it. */
     private record Totals(
             long millis,
+            long nanos,
             double commands,
             double queries,
             NodeStatus status,
@@ -67,11 +68,13 @@ public final class Samples implements AutoCloseable {
     /** Adds a sample, unless the last one is too recent. The series begins again if the clock was set back. */
     synchronized void take(NodeStatus status, long millis) {
         Totals before = last;
-        if (before != null && Math.abs(millis - before.millis()) < MIN_STEP_MILLIS) {
+        long nanos = metrics.config().clock().monotonicTime(); // the wall clock only labels the samples
+        if (before != null && TimeUnit.NANOSECONDS.toMillis(nanos - before.nanos()) < MIN_STEP_MILLIS) {
             return;
         }
         Totals now = new Totals(
                 millis,
+                nanos,
                 count("holdfast.outcomes"),
                 count("holdfast.answers"),
                 status,
@@ -95,7 +98,7 @@ public final class Samples implements AutoCloseable {
     }
 
     private static NodeSample between(Totals before, Totals now) {
-        double seconds = (now.millis() - before.millis()) / 1e3;
+        double seconds = (now.nanos() - before.nanos()) / 1e9;
         // A node that is not ready may load a snapshot, whose revisions are no load.
         long revisions = before.status().getNotReady().isEmpty()
                 ? now.status().getRevision() - before.status().getRevision()

@@ -9,8 +9,10 @@ import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.protocol.v1.QueueTrend;
 import io.holdfast.server.metrics.LatencyTimers;
 import io.holdfast.statemachine.OperatorView.QueueCounts;
+import io.micrometer.core.instrument.MockClock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class RatesTest {
     @Test
     void sample_hasOnlyTheEventsOfItsPeriod_andIsKeptForAnHour() {
-        var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        MockClock clock = new MockClock();
+        var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
         var requests = LatencyTimers.register(metrics, "holdfast.request", "");
         Samples samples = new Samples(metrics);
         NodeStatus status = NodeStatus.getDefaultInstance();
@@ -26,9 +29,11 @@ class RatesTest {
         samples.take(status, 0);
         requests.record(Duration.ofMillis(12));
         metrics.counter("holdfast.outcomes").increment(30);
-        samples.take(status, 10_000);
+        clock.addSeconds(10);
+        samples.take(status, 5_000); // the wall clock was set back by 5 s
         samples.take(status, 10_001);
         requests.record(Duration.ofMinutes(1));
+        clock.addSeconds(10);
         samples.take(status, 20_000);
 
         assertThat(samples.after(0).getSamplesList())
@@ -37,6 +42,7 @@ class RatesTest {
         assertThat(samples.after(0).getSamplesList())
                 .extracting(NodeSample::getRequestP50Millis)
                 .containsExactly(15.0, 10_000.0);
+        clock.addSeconds(3_595);
         samples.take(status, 3_615_000);
         assertThat(samples.after(0).getSamplesList())
                 .extracting(NodeSample::hasRequestP50Millis)
