@@ -109,7 +109,7 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
         protected void doUnlock() {
             execute(holders -> {
                 Duration left = lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - begun);
-                return left.isNegative() || left.isZero()
+                return left.compareTo(Duration.ZERO) <= 0
                         ? holders.remove(lockConfiguration.getName(), holder)
                         : endAfter(holders, left);
             });
@@ -118,7 +118,9 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration lock) {
             Hold next = new Hold(lock, holder);
-            return execute(holders -> endAfter(holders, lock.getLockAtMostFor())) ? Optional.of(next) : Optional.empty();
+            return execute(holders -> endAfter(holders, lock.getLockAtMostFor()))
+                    ? Optional.of(next)
+                    : Optional.empty();
         }
     }
 }

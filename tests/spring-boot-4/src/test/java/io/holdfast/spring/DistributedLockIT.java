@@ -75,7 +75,8 @@ class DistributedLockIT {
     /** Fails if a new version of Spring adds a default method, which may do nothing. */
     @Test
     void onlyInheritedDefaultMethod_isExecuteLocked() {
-        assertThat(Stream.of(registry, lock).flatMap(each -> Stream.of(each.getClass().getMethods())))
+        assertThat(Stream.of(registry, lock)
+                        .flatMap(each -> Stream.of(each.getClass().getMethods())))
                 .filteredOn(Method::isDefault)
                 .extracting(Method::getName)
                 .containsOnly("executeLocked");

@@ -23,6 +23,9 @@ final class Renewal {
     private final Thread holder = Thread.currentThread();
     private @Nullable CompletableFuture<Boolean> next;
 
+    /** Lets a renewal that is already due notice a stop. */
+    private long stops;
+
     Renewal(LockHandle handle) {
         this.handle = handle;
     }
@@ -32,13 +35,14 @@ final class Renewal {
         stop();
         CompletableFuture<Boolean> due = new CompletableFuture<>();
         next = due;
-        CompletableFuture<?> unused = due.thenRun(() -> renew(due, lease));
+        long stopsBefore = stops;
+        CompletableFuture<?> unused = due.thenRun(() -> renew(stopsBefore, lease));
         long millis = Math.max(LEAST_MILLIS, TimeUnit.MILLISECONDS.convert(lease) / 3);
         unused = due.completeOnTimeout(true, millis, TimeUnit.MILLISECONDS);
     }
 
-    private synchronized void renew(CompletableFuture<Boolean> due, Duration lease) {
-        if (due.equals(next) && holder.isAlive()) {
+    private synchronized void renew(long stopsBefore, Duration lease) {
+        if (stops == stopsBefore && holder.isAlive()) {
             keep(lease);
             CompletableFuture<?> unused = handle.extendLeaseAsync(lease).whenComplete((nothing, failure) -> {
                 Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -52,6 +56,7 @@ final class Renewal {
     }
 
     synchronized void stop() {
+        stops++;
         if (next != null) {
             next.cancel(false);
             next = null;

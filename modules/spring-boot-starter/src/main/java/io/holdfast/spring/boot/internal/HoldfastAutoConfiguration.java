@@ -41,7 +41,8 @@ public final class HoldfastAutoConfiguration {
                 .ifPresent(builder::clientName);
         properties.applyTo(builder);
         if (!Binder.get(environment).bind("holdfast.addresses", String[].class).isBound()) {
-            HoldfastProperties.given(environment.getProperty("HOLDFAST_ENDPOINTS")).ifPresent(builder::addresses);
+            HoldfastProperties.given(environment.getProperty("HOLDFAST_ENDPOINTS"))
+                    .ifPresent(builder::addresses);
         }
         Optional<String> bundle = HoldfastProperties.given(properties.ssl().bundle());
         if (Optional.ofNullable(properties.ssl().enabled()).orElse(bundle.isPresent())) {

@@ -63,7 +63,9 @@ public record HoldfastProperties(
         @DefaultValue("spring/locks") String lockRegistry,
         @DefaultValue("shedlock") String shedlock,
         @DefaultValue("false") boolean lazy,
-        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS) Duration shutdownTimeout) {
+
+        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration shutdownTimeout) {
     /**
      * TLS settings.
      *
