@@ -27,10 +27,11 @@ import io.holdfast.client.codec.StandardCodec;
  * differs in more than the order stay different, such as URIs whose hosts differ in case. So does an EnumSet that is
  * declared as Object. If a class has its own serializer, that must write equal values equally.
  *
- * <p><b>Values that would change.</b> A write reads its JSON again. It throws {@link IllegalArgumentException} if that
- * fails, if a set loses elements, if a part that is declared with a type variable returns as another class, or if the
- * class defines {@code equals} and the value returns unequal. Arrays are compared by their elements. Values that are
- * only compared or searched for are not refused, and neither are these changes:
+ * <p><b>Values that would change.</b> A write reads its JSON again. The value would change if that fails, if a set
+ * loses elements, if a part that is declared with a type variable returns as another class, or if the class defines
+ * {@code equals} and the value returns unequal. Arrays are compared by their elements. The codec stores such a value,
+ * and logs one warning for each class. A {@link #strict} codec refuses it. Values that are only compared or searched
+ * for are not checked, and these changes do not count:
  *
  * <ul>
  *   <li>Places that are declared as Object, {@code ?}, a raw collection or JsonNode return the general types of JSON,
@@ -68,7 +69,7 @@ public final class JacksonCodec<T> {
      */
     public static <T> Codec<T> of(String name, Class<T> type) {
         String tag = tag(name, type);
-        return Codecs.opaque(tag, new JsonFormat<>(tag, type));
+        return Codecs.opaque(tag, new JsonFormat<>(tag, type, false));
     }
 
     /**
@@ -80,7 +81,22 @@ public final class JacksonCodec<T> {
      */
     public static <T> StandardCodec register(StandardCodec standard, String name, Class<T> type) {
         String tag = tag(name, type);
-        return standard.with(tag, type, new JsonFormat<>(tag, type));
+        return standard.with(tag, type, new JsonFormat<>(tag, type, false));
+    }
+
+    /**
+     * Returns a codec like {@link #of}, whose writes throw {@link IllegalArgumentException} for a value that would
+     * change. Both codecs write the same JSON.
+     */
+    public static <T> Codec<T> strict(String name, Class<T> type) {
+        String tag = tag(name, type);
+        return Codecs.opaque(tag, new JsonFormat<>(tag, type, true));
+    }
+
+    /** Returns a codec like {@link #register}, which checks the values of the class as {@link #strict} does. */
+    public static <T> StandardCodec registerStrict(StandardCodec standard, String name, Class<T> type) {
+        String tag = tag(name, type);
+        return standard.with(tag, type, new JsonFormat<>(tag, type, true));
     }
 
     private static String tag(String name, Class<?> type) {

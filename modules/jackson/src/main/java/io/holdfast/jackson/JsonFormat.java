@@ -14,7 +14,9 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The JSON of one class. Clients without fingerprints compare its bytes, so {@link #write} must never change them. */
 final class JsonFormat<T> implements OpaqueFormat<T> {
@@ -22,6 +24,15 @@ final class JsonFormat<T> implements OpaqueFormat<T> {
     private static final JsonMapper SORTING =
             MAPPER.rebuild().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
+    /** Whether a class has had its warning. Programs may create a codec for each call. */
+    private static final ClassValue<AtomicBoolean> WARNED = new ClassValue<>() {
+        @Override
+        protected AtomicBoolean computeValue(Class<?> type) {
+            return new AtomicBoolean();
+        }
+    };
+
+    private final boolean isStrict;
     private final String tag;
     private final Class<T> type;
     private final ObjectWriter writer;
@@ -29,7 +40,8 @@ final class JsonFormat<T> implements OpaqueFormat<T> {
     private final ObjectReader reader;
     private final Map<JavaType, BeanShape> shapes = new ConcurrentHashMap<>();
 
-    JsonFormat(String tag, Class<T> type) {
+    JsonFormat(String tag, Class<T> type, boolean isStrict) {
+        this.isStrict = isStrict;
         this.tag = tag;
         this.type = type;
         this.writer = MAPPER.writerFor(type);
@@ -73,7 +85,7 @@ final class JsonFormat<T> implements OpaqueFormat<T> {
             byte[] again = sorting.writeValueAsBytes(read(written));
             return Arrays.equals(histogram(again), histogram(written)) ? again : written;
         } catch (JsonProcessingException | DecodingException e) {
-            return written; // only a value that is searched for gets here
+            return written; // a class may be written without being readable
         }
     }
 
@@ -87,6 +99,24 @@ final class JsonFormat<T> implements OpaqueFormat<T> {
 
     @Override
     public void check(T value, byte[] written) {
+        if (isStrict) {
+            requireUnchanged(value, written);
+        } else if (!WARNED.get(type).get()) {
+            try {
+                requireUnchanged(value, written);
+            } catch (RuntimeException e) { // the check calls getters and equals, which may throw anything
+                if (!WARNED.get(type).getAndSet(true)) {
+                    LoggerFactory.getLogger(JacksonCodec.class)
+                            .warn(
+                                    "storing a value that JacksonCodec.strict would refuse class={} reason={}",
+                                    type.getName(),
+                                    e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void requireUnchanged(T value, byte[] written) {
         T read;
         try {
             read = read(written);

@@ -47,7 +47,7 @@ class JacksonOnAClusterTest {
     record Week(Set<DayOfWeek> days, Number hours) {}
 
     private static void findsEqualValuesWithOtherJson(HoldfastClient client) {
-        SharedList<Week> weeks = client.newList(JacksonCodec.of("week", Week.class));
+        SharedList<Week> weeks = client.newList(JacksonCodec.strict("week", Week.class));
         weeks.add(new Week(EnumSet.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY), 1));
         Set<DayOfWeek> days = Set.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
         assertThat(weeks.indexOf(new Week(days, 1))).isZero();

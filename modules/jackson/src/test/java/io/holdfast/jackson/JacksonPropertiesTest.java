@@ -75,8 +75,8 @@ class JacksonPropertiesTest {
     @SuppressWarnings("unchecked") // each codec gets values of its type
     private static List<Codec<Object>> codecs(Class<?> type) {
         return List.of(
-                (Codec<Object>) JacksonCodec.of("x", type),
-                JacksonCodec.register(Codecs.standard(), "x", type).objects());
+                (Codec<Object>) JacksonCodec.strict("x", type),
+                JacksonCodec.registerStrict(Codecs.standard(), "x", type).objects());
     }
 
     @Test
@@ -105,7 +105,7 @@ class JacksonPropertiesTest {
         byte[] stored = "{'counts':{'2':2,'1':1},'days':['MONDAY','FRIDAY'],'notes':{'b':1,'a':2}}"
                 .replace('\'', '"')
                 .getBytes(StandardCharsets.UTF_8);
-        JsonFormat<Plan> format = new JsonFormat<>("json:x", Plan.class);
+        JsonFormat<Plan> format = new JsonFormat<>("json:x", Plan.class, true);
 
         assertThat(format.write(plan)).isEqualTo(stored);
         assertThat(format.read(stored)).isEqualTo(plan);
