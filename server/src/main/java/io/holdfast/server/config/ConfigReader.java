@@ -142,7 +142,7 @@ public final class ConfigReader {
                 members,
                 root.flag("insecure", false),
                 sessions(root.section("sessions", SESSIONS)),
-                limits(root.section("limits", LIMITS)),
+                limits(root.section("limits", LIMITS), source.memory),
                 raft(root.section("raft", RAFT)),
                 snapshots(root.section("snapshots", SNAPSHOTS)),
                 disk(root.section("disk", DISK)),
@@ -170,18 +170,19 @@ public final class ConfigReader {
         return new NodeConfig.Sessions(ttl, minTtl, maxTtl, grace);
     }
 
-    private static NodeConfig.Limits limits(Section section) {
+    private static NodeConfig.Limits limits(Section section, MemoryBudget memory) {
         return new NodeConfig.Limits(
                 (int) section.size("value-bytes", "1MiB", "1", Integer.toString(Limits.VALUE_BYTES)),
                 section.count("in-flight", 4096, 1, Limits.COMMANDS_PER_SESSION),
                 // With room for only a few frames, one large frame would delay all clients.
-                section.size("queued-bytes", "16MiB", "8MiB", "4GiB"),
+                section.size("queued-bytes", UnitParser.format(memory.queuedBytes()), "8MiB", "4GiB"),
                 // A limit below that of one stream would end a slow client too early.
-                section.size("unsent-bytes", "64MiB", "16MiB", "4GiB"),
-                counts(section));
+                section.size("unsent-bytes", UnitParser.format(memory.unsentBytes()), "16MiB", "4GiB"),
+                counts(section, memory),
+                memory);
     }
 
-    private static NodeConfig.Counts counts(Section section) {
+    private static NodeConfig.Counts counts(Section section, MemoryBudget memory) {
         NodeConfig.Counts byDefault = NodeConfig.Counts.DEFAULT;
         int sessions = section.count("sessions", byDefault.sessions(), 1, 1_000_000);
         // A session that reconnects has two streams for a moment: the old stream ends when the new one is attached.
@@ -195,7 +196,7 @@ public final class ConfigReader {
                 sessions,
                 connections,
                 section.count("unopened-connections", byDefault.unopenedConnections(), 16, 100_000),
-                section.count("stale-reads", byDefault.staleReads(), 1, 1_024),
+                section.count("stale-reads", memory.staleReads(), 1, 1_024),
                 section.count("state-hashes", byDefault.stateHashes(), 1, 16),
                 section.count("watches", byDefault.watches(), 1, 1_000_000));
     }

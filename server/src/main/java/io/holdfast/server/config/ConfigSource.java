@@ -18,6 +18,7 @@ final class ConfigSource {
     private static final String PREFIX = "HOLDFAST_CONF_";
 
     final Path file;
+    final MemoryBudget memory;
     final Variables variables;
 
     /** Effective values by the path of their keys. */
@@ -30,6 +31,7 @@ final class ConfigSource {
 
     ConfigSource(Path file, Map<String, String> environment) {
         this.file = file;
+        this.memory = MemoryBudget.of(environment);
         this.variables = new Variables(environment);
         environment.forEach((name, value) -> {
             if (name.startsWith(PREFIX) && !value.isBlank()) {

@@ -58,9 +58,15 @@ public record NodeConfig(
      *     ended
      * @param counts limits of numbers
      */
-    public record Limits(int valueBytes, int inFlight, long queuedBytes, long unsentBytes, Counts counts) {
+    public record Limits(
+            int valueBytes, int inFlight, long queuedBytes, long unsentBytes, Counts counts, MemoryBudget memory) {
         /** Default of {@link #unsentBytes}. */
         public static final long UNSENT_BYTES = 64L << 20;
+
+        /** Creates limits with the default memory budget. */
+        public Limits(int valueBytes, int inFlight, long queuedBytes, long unsentBytes, Counts counts) {
+            this(valueBytes, inFlight, queuedBytes, unsentBytes, counts, MemoryBudget.DEFAULT);
+        }
 
         /** Creates limits with the default values for unsent bytes and counts. */
         public Limits(int valueBytes, int inFlight, long queuedBytes) {

@@ -83,7 +83,10 @@ public final class RaftNode implements AutoCloseable {
         LiveState live = new LiveState(
                 folder.resolve("store"),
                 store -> new BufferedStore(
-                        new WatchedStore(RocksStore.open(store), metrics.waits().of(DiskWaits.Part.STORE))),
+                        new WatchedStore(
+                                RocksStore.open(store, config.limits().memory().store()),
+                                metrics.waits().of(DiskWaits.Part.STORE)),
+                        config.limits().memory().store()),
                 config.limits().counts().stateHashes());
         ReplicatedState state = new ReplicatedState(live, observers);
         Stalls stalls = new Stalls(metrics.waits(), config.raft().electionMax());

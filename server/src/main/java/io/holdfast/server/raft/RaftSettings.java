@@ -25,7 +25,7 @@ final class RaftSettings {
         // The default, gRPC, takes more threads and more processor time for each entry.
         RaftConfigKeys.Rpc.setType(properties, new SocketRpc());
         elections(properties, config.raft());
-        log(properties, config.raft());
+        log(properties, config.raft(), config.limits().memory().logCacheBytes());
         snapshots(properties);
         return properties;
     }
@@ -44,7 +44,7 @@ final class RaftSettings {
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.HOURS));
     }
 
-    private static void log(RaftProperties properties, NodeConfig.Raft raft) {
+    private static void log(RaftProperties properties, NodeConfig.Raft raft, long cacheBytes) {
         // By default, each commit appends one more entry that records the commit index.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // Both settings would lose acknowledged entries in a crash.
@@ -55,7 +55,7 @@ final class RaftSettings {
         // By default, the thread of the log writes and syncs 4 MiB of zeros at a time, and commits wait for it.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(MEBI / 4));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 3);
-        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(64 * MEBI));
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(cacheBytes));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(4 * MEBI));
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(8 * MEBI));
         // By default, appends of two streams may be reordered. An append that fails for this reason makes all later

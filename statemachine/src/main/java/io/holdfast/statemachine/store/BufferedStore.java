@@ -21,15 +21,6 @@ import org.jspecify.annotations.Nullable;
  * which stay here longer. After a failure of the other store, each further write fails.
  */
 public final class BufferedStore implements Store {
-    /** Number of rows at which the buffer is written. RocksDB takes a few milliseconds for them. */
-    static final int MAX_ROWS = 4_096;
-
-    /** Heap size of keys and values at which the buffer is written. */
-    static final long MAX_BYTES = 4L << 20;
-
-    /** Maximum heap size of {@link #items}: about 29,000 items of 100 bytes. */
-    static final long MAX_ITEM_BYTES = 8L << 20;
-
     /** Number of the latest items of one queue that stay. A take from a longer queue waits until they are written. */
     public static final int ITEMS_PER_QUEUE = 1_024;
 
@@ -37,6 +28,7 @@ public final class BufferedStore implements Store {
     private static final int ITEMS = Tables.QUEUE_ITEMS.prefix();
 
     private final Store store;
+    private final StoreMemory memory;
 
     /** Number of buffered changes for each first byte of a key. Each table has its own first byte. */
     private final int[] counts = new int[256];
@@ -56,7 +48,18 @@ public final class BufferedStore implements Store {
 
     /** Creates a buffer that owns the store, and closes it. */
     public BufferedStore(Store store) {
+        this(store, StoreMemory.DEFAULT);
+    }
+
+    /** Creates a buffer with other sizes than the default ones. */
+    public BufferedStore(Store store, StoreMemory memory) {
         this.store = store;
+        this.memory = memory;
+    }
+
+    @Override
+    public StoreMemory memory() {
+        return memory;
     }
 
     @Override
@@ -116,8 +119,8 @@ public final class BufferedStore implements Store {
                 add(change);
             }
         }
-        limitItems(MAX_ITEM_BYTES);
-        if (buffer.size() >= MAX_ROWS || bytes >= MAX_BYTES) {
+        limitItems(memory.itemBytes());
+        if (buffer.size() >= memory.bufferRows() || bytes >= memory.bufferBytes()) {
             flush();
         }
     }

@@ -30,12 +30,11 @@ import org.rocksdb.WriteOptions;
  * state between two writes, and a checkpoint is one flush and a few hard links.
  */
 public final class RocksStore implements Store {
-    private static final long MEMTABLE_BYTES = 32L << 20;
     /**
      * Maximum number of memtables, including those that wait to be flushed. RocksDB stops writes when all of them are
      * full. With its default of two, a burst of large values stopped a node for more than a second.
      */
-    private static final int MEMTABLES = 4;
+    static final int MEMTABLES = 4;
 
     /** Share of a memtable for its Bloom filter, which saves the search for a row that is not in it. */
     private static final double MEMTABLE_FILTER_SHARE = 0.02;
@@ -56,11 +55,6 @@ public final class RocksStore implements Store {
      */
     private static final double BLOB_GARBAGE = 0.5;
     /**
-     * Size of the cache for blocks, indexes and filters. It limits the memory outside the heap, however large the state
-     * is.
-     */
-    private static final long BLOCK_CACHE_BYTES = 64L << 20;
-    /**
      * Number of shards of the cache, as a power of two. RocksDB's default is 64 shards of 1 MiB. A few filters of 0.5
      * MiB in one shard would evict each other, and every read of a missing row would load filters again.
      */
@@ -79,7 +73,7 @@ public final class RocksStore implements Store {
         RocksLibrary.load();
     }
 
-    private final Cache blockCache = new LRUCache(BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BITS);
+    private final Cache blockCache;
     private final BloomFilter bloomFilter = new BloomFilter(10);
     private final Options options;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
@@ -89,12 +83,13 @@ public final class RocksStore implements Store {
     /** True if rows may have been removed since the last complete compaction. */
     private volatile boolean hasGarbage = true;
 
-    private RocksStore(Path folder) throws RocksDBException {
+    private RocksStore(Path folder, StoreMemory memory) throws RocksDBException {
+        blockCache = new LRUCache(memory.blockCacheBytes(), BLOCK_CACHE_SHARD_BITS);
         files = folder;
         options = new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
-                .setWriteBufferSize(MEMTABLE_BYTES)
+                .setWriteBufferSize(memory.memtableBytes())
                 .setMaxWriteBufferNumber(MEMTABLES)
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
@@ -125,9 +120,14 @@ public final class RocksStore implements Store {
 
     /** Opens the store in a folder, or creates a new one there. */
     public static RocksStore open(Path folder) {
+        return open(folder, StoreMemory.DEFAULT);
+    }
+
+    /** Opens or creates a store with other sizes than the default ones. */
+    public static RocksStore open(Path folder, StoreMemory memory) {
         try {
             Files.createDirectories(folder);
-            return new RocksStore(folder);
+            return new RocksStore(folder, memory);
         } catch (IOException | RocksDBException e) {
             throw new StoreException("cannot open the store in " + folder + ": " + e.getMessage(), e);
         }

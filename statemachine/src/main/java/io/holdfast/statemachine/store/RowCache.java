@@ -11,12 +11,6 @@ import org.jspecify.annotations.Nullable;
  * The cache never changes a result.
  */
 final class RowCache {
-    /**
-     * Maximum number of rows. The garbage collector stops the node while it copies the new rows of the cache, for about
-     * 1 ms for each 1,000 small rows.
-     */
-    static final int MAX_ROWS = 16_384;
-
     /** Bytes that a row takes in addition to its weight: key, entry and message object. */
     private static final int OVERHEAD_BYTES = 200;
     /** A row is not cached if it is heavier than the limit divided by this number: it would evict too many others. */
@@ -24,11 +18,13 @@ final class RowCache {
 
     private final LinkedHashMap<Key, Entry> rows = new LinkedHashMap<>(1024, 0.75f, true);
     private final long maxWeight;
+    private final int maxRows;
     private long weight;
 
     private record Entry(MessageLite row, long weight) {}
 
-    RowCache(long maxWeight) {
+    RowCache(long maxWeight, int maxRows) {
+        this.maxRows = maxRows;
         this.maxWeight = maxWeight;
     }
 
@@ -51,7 +47,7 @@ final class RowCache {
         Entry entry = new Entry(row, OVERHEAD_BYTES + rowWeight);
         forget(rows.put(key, entry));
         weight += entry.weight();
-        while (weight > maxWeight || rows.size() > MAX_ROWS) {
+        while (weight > maxWeight || rows.size() > maxRows) {
             Map.Entry<Key, Entry> eldest = rows.entrySet().iterator().next();
             remove(eldest.getKey());
         }

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The file is long because it counts the work of every read and write, and these counts must be read together.
  */
 public final class Rows implements View {
-    /** Maximum weight of the cache. A larger cache makes the pauses of the garbage collector longer. */
-    private static final long CACHE_BYTES = 16L << 20;
     /** Units of work per scan, in addition to those for its rows, because RocksDB creates an iterator. */
     private static final int SCAN_WORK = 8;
     /** Units of work per change, because the undo list, the write batch, the cache and RocksDB store it. */
@@ -68,13 +66,16 @@ public final class Rows implements View {
             @Nullable MessageLite after) {}
 
     public Rows(Store store) {
-        this(store, store::write, CACHE_BYTES);
+        this(
+                store,
+                store::write,
+                new RowCache(store.memory().cacheBytes(), store.memory().cacheRows()));
     }
 
-    private Rows(StoreReader store, Consumer<List<Store.Change>> writer, long cacheBytes) {
+    private Rows(StoreReader store, Consumer<List<Store.Change>> writer, RowCache cache) {
         this.store = store;
         this.writer = writer;
-        this.cache = new RowCache(cacheBytes);
+        this.cache = cache;
     }
 
     /**
@@ -86,7 +87,7 @@ public final class Rows implements View {
     public Supplier<View> copy(StoreReader snapshot) {
         List<Store.Change> uncommitted = Arrays.asList(changes.toArray());
         return () -> {
-            Rows copy = new Rows(snapshot, unused -> {}, 0);
+            Rows copy = new Rows(snapshot, unused -> {}, new RowCache(0, 0));
             copy.setVersion(ClusterVersions.LATEST);
             uncommitted.forEach(copy.changes::put);
             return copy;

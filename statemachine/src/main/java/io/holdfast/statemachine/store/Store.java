@@ -118,4 +118,9 @@ public interface Store extends StoreReader {
     default StoreStatistics statistics() {
         return StoreStatistics.NONE;
     }
+
+    /** Returns the sizes for the caches of this store. */
+    default StoreMemory memory() {
+        return StoreMemory.DEFAULT;
+    }
 }

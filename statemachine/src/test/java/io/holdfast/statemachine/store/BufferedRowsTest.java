@@ -132,7 +132,7 @@ class BufferedRowsTest {
 
     @Test
     void oldestItems_areWritten_aboveTheirLimit() {
-        long count = BufferedStore.MAX_ITEM_BYTES / 500 + BufferedStore.MAX_ROWS;
+        long count = StoreMemory.DEFAULT.itemBytes() / 500 + StoreMemory.DEFAULT.bufferRows();
         for (long i = 1; i <= count; i++) {
             put(ITEMS, ITEMS.key(i, 1), item(500));
             rows.commit();
@@ -144,11 +144,11 @@ class BufferedRowsTest {
 
     @Test
     void longQueue_keepsOnlyItsLatestItems() {
-        for (int i = 1; i <= BufferedStore.ITEMS_PER_QUEUE + BufferedStore.MAX_ROWS; i++) {
+        for (int i = 1; i <= BufferedStore.ITEMS_PER_QUEUE + StoreMemory.DEFAULT.bufferRows(); i++) {
             put(ITEMS, ITEMS.key(1, i), item(1));
         }
         rows.commit();
-        assertThat(StateDigest.of(below).rows()).isEqualTo(BufferedStore.MAX_ROWS);
+        assertThat(StateDigest.of(below).rows()).isEqualTo(StoreMemory.DEFAULT.bufferRows());
         assertThat(StateDigest.of(buffer.snapshot())).isEqualTo(StateDigest.of(model));
     }
 

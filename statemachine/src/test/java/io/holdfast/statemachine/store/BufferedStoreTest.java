@@ -30,6 +30,13 @@ class BufferedStoreTest extends StoreContract {
     }
 
     @Test
+    void smallerMemory_writesTheBufferEarlier() {
+        Store small = new BufferedStore(below, new StoreMemory(20));
+        small.write(List.of(new Store.Change(new byte[] {1}, new byte[1 << 20])));
+        assertThat(below.get(new byte[] {1})).isNotNull();
+    }
+
+    @Test
     void scan_passesChangesOn_onlyIfItsTableHasSome() {
         write("0201", "aa", true);
         assertThat(buffer.last(bytes("01"), bytes("02"))).isNull();
@@ -52,7 +59,7 @@ class BufferedStoreTest extends StoreContract {
     @Test
     void newRows_thatAreRemoved_takeNoRoom() {
         write("01", "aa", true);
-        for (int i = 0; i < 2 * BufferedStore.MAX_ROWS; i++) {
+        for (int i = 0; i < 2 * StoreMemory.DEFAULT.bufferRows(); i++) {
             write("%08x".formatted(i), "bb", true);
             write("%08x".formatted(i), "cc", false);
             write("%08x".formatted(i), null, false);
@@ -62,17 +69,17 @@ class BufferedStoreTest extends StoreContract {
 
     @Test
     void buffer_isWritten_atItsLimitOfRows() {
-        for (int i = 1; i < BufferedStore.MAX_ROWS; i++) {
+        for (int i = 1; i < StoreMemory.DEFAULT.bufferRows(); i++) {
             write("%08x".formatted(i), "aa", false);
         }
         assertThat(StateDigest.of(below).rows()).isZero();
         write("01", "aa", false);
-        assertThat(StateDigest.of(below).rows()).isEqualTo(BufferedStore.MAX_ROWS);
+        assertThat(StateDigest.of(below).rows()).isEqualTo(StoreMemory.DEFAULT.bufferRows());
     }
 
     @Test
     void buffer_isWritten_atItsLimitOfBytes() {
-        write("01", "aa".repeat((int) BufferedStore.MAX_BYTES), false);
+        write("01", "aa".repeat((int) StoreMemory.DEFAULT.bufferBytes()), false);
         assertThat(below.get(bytes("01"))).isNotNull();
     }
 

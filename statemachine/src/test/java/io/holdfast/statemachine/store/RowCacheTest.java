@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RowCacheTest {
     private static final int ROW_BYTES = 10_000;
 
-    private final RowCache cache = new RowCache(10 * ROW_BYTES);
+    private final RowCache cache = new RowCache(10 * ROW_BYTES, StoreMemory.DEFAULT.cacheRows());
 
     @Test
     void rowsThatWereUsedLeast_makePlace() {
@@ -53,8 +53,8 @@ class RowCacheTest {
 
     @Test
     void smallRows_areLimitedByTheirNumber() {
-        RowCache large = new RowCache(Long.MAX_VALUE);
-        for (int i = 0; i <= RowCache.MAX_ROWS; i++) {
+        RowCache large = new RowCache(Long.MAX_VALUE, StoreMemory.DEFAULT.cacheRows());
+        for (int i = 0; i <= StoreMemory.DEFAULT.cacheRows(); i++) {
             large.put(key(i), row(i), 1);
         }
         assertThat(large.get(key(0))).isNull();

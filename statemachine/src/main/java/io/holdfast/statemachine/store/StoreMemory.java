@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+/**
+ * Sizes of the caches and buffers of a store. They change no result and no count of work, so replicas may differ.
+ *
+ * @param percent the sizes in relation to the default ones; positive
+ */
+public record StoreMemory(int percent) {
+    public static final StoreMemory DEFAULT = new StoreMemory(100);
+
+    /** Upper bound for the parts that are written at once, because entries wait meanwhile. */
+    private static final int MAX_WRITTEN_PERCENT = 400;
+
+    /** Returns the upper bound on the heap for decoded and buffered rows. */
+    public long heapBytes() {
+        return cacheBytes() + bufferBytes() + itemBytes();
+    }
+
+    /** Returns the upper bound on the block cache and the memtables of RocksDB. */
+    public long nativeBytes() {
+        return blockCacheBytes() + RocksStore.MEMTABLES * memtableBytes();
+    }
+
+    long cacheBytes() {
+        return scaled(16L << 20);
+    }
+
+    /** Returns the number of decoded rows. The collector pauses about 1 ms for each 1,000 new ones. */
+    int cacheRows() {
+        return (int) scaled(16_384);
+    }
+
+    /** Returns the number of rows at which the buffer is written. RocksDB takes a few milliseconds for them. */
+    int bufferRows() {
+        return (int) written(4_096);
+    }
+
+    long bufferBytes() {
+        return written(4L << 20);
+    }
+
+    /** Returns the heap for new items of queues: by default about 29,000 items of 100 bytes. */
+    long itemBytes() {
+        return written(8L << 20);
+    }
+
+    long memtableBytes() {
+        return written(32L << 20);
+    }
+
+    /** Returns the size of the cache for blocks, indexes and filters, however large the state is. */
+    long blockCacheBytes() {
+        return scaled(64L << 20);
+    }
+
+    private long scaled(long byDefault) {
+        return byDefault * percent / 100;
+    }
+
+    private long written(long byDefault) {
+        return byDefault * Math.min(percent, MAX_WRITTEN_PERCENT) / 100;
+    }
+}
