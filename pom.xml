@@ -142,6 +142,7 @@
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
     <asciidoctor-maven-plugin.version>3.1.1</asciidoctor-maven-plugin.version>
+    <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
     <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
 
     <!-- Options that the profile 'coverage' adds to the JVMs of tests. -->

@@ -8,6 +8,6 @@ import picocli.CommandLine;
 public final class ReleaseVersion implements CommandLine.IVersionProvider {
     @Override
     public String[] getVersion() {
-        return new String[] {"holdfast " + Release.version()};
+        return new String[] {"holdfast " + Release.withCommit()};
     }
 }

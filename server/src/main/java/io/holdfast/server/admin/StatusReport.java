@@ -60,7 +60,7 @@ final class StatusReport {
                 .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
                 .setHeapMaxBytes(runtime.maxMemory())
                 .setProcessId(ProcessHandle.current().pid())
-                .setVersion(Release.version())
+                .setVersion(Release.withCommit())
                 .setMaxVersion(config.maxVersion())
                 .addAllLowDisks(memberDisks.lowNodes())
                 .setNotReady(node.notReady());
