@@ -9,6 +9,10 @@
     </encoder>
   </appender>
 
+  <!-- Netty warns on a machine that has only loopback, and needs the hardware address only to name its channels. -->
+  <logger name="io.grpc.netty.shaded.io.netty.util.internal.MacAddressUtil" level="ERROR"/>
+  <logger name="io.holdfast.client.shaded.io.grpc.netty.shaded.io.netty.util.internal.MacAddressUtil" level="ERROR"/>
+
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

@@ -254,6 +254,10 @@
                       <arg>/opt/holdfast/libs/*</arg>
                       <arg>@/opt/holdfast/conf/jvm.options</arg>
                       <arg>@/opt/holdfast/conf/jvm-linux.options</arg>
+                      <!-- The JVM would print its warnings into the output of a command. -->
+                      <arg>-XX:+DisplayVMOutputToStderr</arg>
+                      <arg>-Xlog:all=off:stdout</arg>
+                      <arg>-Xlog:all=warning,cds*=off,pagesize=off:stderr</arg>
                       <!-- conf/jvm-24.options, in a form that Java 17 accepts too. -->
                       <arg>--enable-native-access=ALL-UNNAMED</arg>
                       <arg>-Dsun.misc.unsafe.memory.access=allow</arg>

@@ -13,6 +13,7 @@ import io.holdfast.cli.cluster.StatusCommand;
 import io.holdfast.cli.cluster.UsageCommand;
 import io.holdfast.cli.common.CommandGroup;
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.StandardStreams;
 import io.holdfast.cli.node.ConfigCommand;
 import io.holdfast.cli.node.DevCommand;
 import io.holdfast.cli.node.DownCommand;
@@ -167,7 +168,7 @@ public final class HoldfastCommand extends CommandGroup {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false) // names and values may begin with '@'
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-                .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
+                .setOut(new PrintWriter(StandardStreams.output(), true, StandardCharsets.UTF_8))
                 .registerConverter(Duration.class, HoldfastCommand::duration);
     }
 

@@ -2,6 +2,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.server.config.HostAddresses;
+import io.holdfast.server.config.MemoryBudget;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -30,14 +31,19 @@ public final class Main {
     static int run(String... args) {
         HostAddresses.shortenCacheOfJvm();
         switch (args.length == 0 ? "" : args[0]) {
-            case "node" -> {}
-            case "dev" -> System.setProperty("logback.configurationFile", "io/holdfast/conf/logback-tool.xml");
+            case "node" -> MemoryBudget.claimHeap();
+            case "dev" -> {
+                MemoryBudget.claimHeap();
+                System.setProperty("logback.configurationFile", "io/holdfast/conf/logback-tool.xml");
+            }
             default -> {
                 CommandLog.install();
                 configureNetty("transport.noNative", "true"); // it would first copy its library to a file
             }
         }
         configureNetty("jfr.enabled", "false"); // the events of its buffers would load the flight recorder
+        // Only the names of channels contain it. Netty would search the interfaces, and warn if there is only loopback.
+        configureNetty("machineId", "02:00:00:00:00:01");
         // Picocli would otherwise search for Groovy, and load types that no option has.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java.(sql|time).*");

@@ -68,7 +68,7 @@ class InputAndOutputTest {
 
     @Test
     void dash_isStandardInput() {
-        run("queue put mail -", "hello");
+        assertThat(run("queue put mail -", "hello").errors()).contains("read 5 bytes from standard input");
         run("set piped a -", "\uFEFFtwo\r\nlines\n\r\n");
         run("txn then set piped b - then set piped c - --json", "[1]\n");
         run("set piped empty - --from-file");

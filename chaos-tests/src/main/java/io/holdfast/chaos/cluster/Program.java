@@ -48,6 +48,12 @@ public record Program(Class<?> main, String heap, List<String> prefix, List<Stri
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heap,
+                // These override the heap and the collector of JAVA_TOOL_OPTIONS, which would conflict.
+                "-Xms" + heap,
+                "-XX:-UseG1GC",
+                "-XX:-UseParallelGC",
+                "-XX:-UseZGC",
+                "-XX:-UseShenandoahGC",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",

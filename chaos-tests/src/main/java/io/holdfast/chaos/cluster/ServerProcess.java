@@ -46,7 +46,7 @@ final class ServerProcess {
         if (process != null) {
             throw new ClusterFaultException(member.name() + " already runs");
         }
-        NodeLaunch.prepare(line -> {});
+        NodeLaunch.prepare(System.err::println);
         NodeLaunch launch = new NodeLaunch(config, member).whileStdinOpen();
         plan.jvmOptions().forEach(launch::option);
         String[] prefix = host.prefix().toArray(String[]::new);

@@ -63,6 +63,7 @@ public final class Demo implements Callable<Integer> {
 
     private void run() throws InterruptedException {
         reporter.begin("Three nodes");
+        System.out.println("           starting their processes, and waiting for a leader");
         try (ProcessCluster cluster =
                 ProcessCluster.start(ClusterPlan.of(3).shortLived().secure(secure))) {
             // Keep the folder until the end: it contains the logs.

@@ -87,8 +87,8 @@ public final class BackupCommand extends ClusterSubcommand {
             if (!StandardStreams.areNamedBy(target)) {
                 return BackupFile.save(chunks, target);
             }
-            BackupFile.Summary summary = BackupFile.send(chunks, System.out);
-            if (System.out.checkError()) {
+            BackupFile.Summary summary = BackupFile.send(chunks, StandardStreams.output());
+            if (StandardStreams.output().checkError()) {
                 throw new CommandFailedException("the backup cannot be written to standard output");
             }
             return summary;

@@ -44,7 +44,7 @@ final class ValueOption {
         if (piped == null) {
             piped = mayBeLiteral && StandardStreams.isInputTerminal()
                     ? ""
-                    : StandardStreams.read(Path.of(argument), FILE_BYTES);
+                    : StandardStreams.read(Path.of(argument), FILE_BYTES, this::reportPiped);
         }
         if (mayBeLiteral && piped.isEmpty()) {
             spec.commandLine()
@@ -54,6 +54,16 @@ final class ValueOption {
             return argument;
         }
         return TextInput.bare(piped);
+    }
+
+    /** Reports the input, because a value that happens to be "-" consumes the rows of a {@code while read} loop. */
+    private void reportPiped(int bytes) {
+        if (bytes > 0 && !isFile) {
+            spec.commandLine()
+                    .getErr()
+                    .println("holdfast: read " + bytes + (bytes == 1 ? " byte" : " bytes")
+                            + " from standard input for the value '-'");
+        }
     }
 
     Object value(String argument) {

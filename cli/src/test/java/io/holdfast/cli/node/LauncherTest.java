@@ -9,9 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs bin/holdfast with a script as its JVM, which prints its arguments. */
 class LauncherTest {
@@ -36,10 +39,61 @@ class LauncherTest {
     }
 
     private String launch(String command, String options) throws IOException {
+        return launch(command, Map.of("HOLDFAST_JAVA_OPTS", options));
+    }
+
+    private String launch(String command, Map<String, String> variables) throws IOException {
         ProcessBuilder bash = new ProcessBuilder("bash", home + "/bin/holdfast", command).redirectErrorStream(true);
         bash.environment().put("JAVA_HOME", home + "/jdk");
-        bash.environment().put("HOLDFAST_JAVA_OPTS", options);
+        bash.environment().keySet().removeIf(name -> name.matches(".*JAVA.*OPT.*"));
+        bash.environment().putAll(variables);
         return String.join("\n", bash.start().inputReader().lines().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HOLDFAST_MEMORY, 1.5Gi, -Xms384m -Xmx768m",
+        "HOLDFAST_MEMORY, 512MiB, -Xms128m -Xmx256m",
+        "HOLDFAST_MEMORY, 100MiB, write at least 512MiB",
+        "HOLDFAST_JAVA_OPTS, -Xmx200m, -Xms200m -Xmx200m -cp",
+        "_JAVA_OPTIONS, -Xms1g, -Xms1g -Xmx1g -cp"
+    })
+    void heapOfANode_followsTheEnvironment(String variable, String value, String expected) throws IOException {
+        assertThat(launch("node", Map.of(variable, value)).replace('\n', ' ')).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "get, JAVA_TOOL_OPTIONS, -XX:+UseG1GC -Xms512m -XX:+UseLargePages -XX:+PrintCommandLineFlags",
+        "get, _JAVA_OPTIONS, -XX:+UseParallelGC -Xms512m -Xlog:gc",
+        "get, JDK_JAVA_OPTIONS, --show-version",
+        "lock, JDK_JAVA_OPTIONS, -XX:+UseG1GC -verbose:gc -XX:+UseLargePages"
+    })
+    void standardOutput_hasOnlyTheData_whateverTheOptions(String command, String variable, String options)
+            throws IOException {
+        write("jdk/bin/java", """
+                #!/usr/bin/env bash
+                for each; do [[ $each == */lib/* ]] && all+=("$CLASSPATH") || all+=("$each"); done
+                exec "$REAL_JAVA" "${all[@]}"
+                """);
+        ProcessBuilder bash = new ProcessBuilder("bash", home + "/bin/holdfast", command, "--version")
+                .redirectError(home.resolve("errors").toFile());
+        bash.environment()
+                .putAll(Map.of(
+                        "JAVA_HOME",
+                        home + "/jdk",
+                        "REAL_JAVA",
+                        NodeLaunch.java(),
+                        "CLASSPATH",
+                        System.getProperty("java.class.path"),
+                        variable,
+                        options));
+
+        assertThat(bash.start().inputReader().lines().toList())
+                .as("output with the errors %s", Files.readString(home.resolve("errors")))
+                .singleElement()
+                .asString()
+                .startsWith("holdfast ");
     }
 
     @Test
