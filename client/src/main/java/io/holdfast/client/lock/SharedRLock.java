@@ -21,7 +21,7 @@ import java.time.Duration;
  * <p>The owner of the lock is a thread of a client. Only the owner can release it. If the owner acquires it again, it
  * gets one more hold with the same fencing token. Tasks that do not stay on one thread, such as stages of a {@link
  * java.util.concurrent.CompletableFuture}, use an owner tag of their own ({@link #ownedBy}). An owner must not use the
- * lock from two threads at the same time.
+ * lock from two threads at the same time. On the client's own threads, each callback is a new owner.
  *
  * <p><b>Deadlocks.</b> By default, an acquire without a timeout that would never end is refused with {@link
  * io.holdfast.client.errors.DeadlockException}, which names the owners that wait for each other in all clients. The

@@ -6,6 +6,7 @@ import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.BarrierAbort;
 import io.holdfast.protocol.v1.BarrierActionDone;
@@ -27,7 +28,7 @@ record BarrierRequests(ObjectRef object, boolean hasAction, CommandExecutor exec
     /** Returns the command to arrive. Its result is null after a timeout. */
     WaitCommand<@Nullable BarrierArrival> arrive(long timeoutNanos) {
         BarrierWait.Builder wait = BarrierWait.newBuilder()
-                .setOwnerTag(Thread.currentThread().getId())
+                .setOwnerTag(Owner.currentTag())
                 .setHasAction(hasAction);
         return WaitCommand.of(
                         WaitPolicy.TURN,

@@ -43,6 +43,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     private final Map<String, Registered> registered;
     private final @Nullable Set<Class<?>> readable;
     private final @Nullable ReferenceResolver references;
+    private final ClassFinder finder;
     private final TypedCodecs types = new TypedCodecs(this);
     private final DynamicCodec strict;
 
@@ -51,10 +52,11 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     private DynamicCodec(
             Map<String, Registered> registered,
             @Nullable Set<Class<?>> readable,
-            @Nullable ReferenceResolver references) {
+            @Nullable ReferenceResolver references, ClassFinder finder) {
         this.registered = registered;
         this.readable = readable;
         this.references = references;
+        this.finder = finder;
         this.strict = new DynamicCodec(this);
     }
 
@@ -63,12 +65,13 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         this.registered = lenient.registered;
         this.readable = lenient.readable;
         this.references = lenient.references;
+        this.finder = lenient.finder;
         this.strict = this;
     }
 
     /** Returns a new codec that does not decode references. */
     public static DynamicCodec plain() {
-        return new DynamicCodec(Map.of(), null, null);
+        return new DynamicCodec(Map.of(), null, null, new ClassFinder().withCaller());
     }
 
     @Override
@@ -89,24 +92,26 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         Map<String, Registered> more = new LinkedHashMap<>(registered);
         more.remove(name); // the class is encoded with the name that was registered last
         more.put(name, new Registered(type, new MappedCodec<>(codec.get(), type::cast, read -> read)));
-        return new DynamicCodec(Collections.unmodifiableMap(more), readable, references);
+        return new DynamicCodec(Collections.unmodifiableMap(more), readable, references, finder);
     }
 
     @Override
     public DynamicCodec readingOnly(Class<?>... classes) {
+        Arrays.stream(classes).forEach(type -> finder.add(type.getClassLoader()));
         Set<Class<?>> current =
                 Arrays.stream(classes).map(FormerTypes::current).collect(Collectors.toUnmodifiableSet());
-        return new DynamicCodec(registered, current, references);
+        return new DynamicCodec(registered, current, references, finder);
     }
 
     /** Returns this codec with support for references to shared objects. */
     public DynamicCodec boundTo(ReferenceResolver client) {
-        return new DynamicCodec(registered, readable, client);
+        return new DynamicCodec(registered, readable, client, finder.withCaller());
     }
 
     @Override
     @SuppressWarnings("unchecked") // the codec that is found for a class has its type
     public <T> ValueCodec<T> typed(Class<T> type) {
+        finder.add(type.getClassLoader());
         return (ValueCodec<T>) types.root(DeclaredType.of(type));
     }
 
@@ -324,9 +329,9 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         }
     }
 
-    private static @Nullable Class<?> builtIn(String tag) {
+    private @Nullable Class<?> builtIn(String tag) {
         if (tag.startsWith(ARRAY + "[")) { // no code of the component's class runs, and each element has its own tag
-            return load(tag.substring(ARRAY.length()));
+            return finder.load(tag.substring(ARRAY.length()));
         }
         if (tag.startsWith(JDK)) {
             String name = tag.substring(JDK.length());
@@ -341,7 +346,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
             throw new DecodingException("No codec '" + tag + "' is known here. Register it: "
                     + "HoldfastClient.builder().codec(Codecs.standard().with(\"" + tag + "\", …)).");
         }
-        Class<?> type = FormerTypes.current(load(tag.substring(tag.indexOf(':') + 1)));
+        Class<?> type = FormerTypes.current(finder.load(tag.substring(tag.indexOf(':') + 1)));
         if (isRecord ? !type.isRecord() : !type.isEnum()) {
             throw new DecodingException(type.getName() + " is no " + (isRecord ? "record" : "enum") + " here");
         }
@@ -350,18 +355,5 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
                     + " is not among the classes that this client may read. Add it to" + " readingOnly(…).");
         }
         return type;
-    }
-
-    /** Loads a class without initializing it. */
-    private static Class<?> load(String name) {
-        @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try {
-            return Class.forName(name, false, loader != null ? loader : DynamicCodec.class.getClassLoader());
-        } catch (ClassNotFoundException | LinkageError e) {
-            throw new DecodingException(
-                    "There is no class " + name + " here. Put it on the class path, or write the values with a typed "
-                            + "codec.",
-                    e);
-        }
     }
 }

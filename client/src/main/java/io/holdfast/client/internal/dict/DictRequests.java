@@ -119,6 +119,19 @@ record DictRequests(
         return operation(write().setReplace(replace), reader);
     }
 
+    /** Returns the command that replaces a value that was read, or removes it if {@code after} is null. */
+    TypedCommand<Boolean> change(Value key, Value before, @Nullable Value after, boolean exact) {
+        TypedCommand<Boolean> change;
+        if (after == null) {
+            change = remove(key, before, DictReply::getDone);
+            change.command().getDictBuilder().getRemoveBuilder().setExact(exact);
+        } else {
+            change = replace(key, before, after, DictReply::getDone);
+            change.command().getDictBuilder().getReplaceBuilder().setExact(exact);
+        }
+        return change;
+    }
+
     TypedCommand<@Nullable Void> clear() {
         return operation(DictCommand.newBuilder().setClear(DictClear.getDefaultInstance()), reply -> null);
     }

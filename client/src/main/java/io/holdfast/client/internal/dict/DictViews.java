@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.dict;
 
+import io.holdfast.client.internal.command.ExactMatch;
 import io.holdfast.protocol.v1.DictReply;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
 import java.util.AbstractCollection;
 import java.util.AbstractSet;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -27,11 +29,15 @@ final class DictViews {
         EntryPages entries = new EntryPages(dict.requests, dict.executor::query, EntryPages.PAGE);
         while (entries.hasNext()) {
             MapEntry entry = entries.next();
-            removed |= condition.test(entry)
-                    && dict.executor.execute(
-                            dict.requests.remove(entry.getKey(), entry.getValue(), DictReply::getDone));
+            removed |= condition.test(entry) && removeUnchanged(dict, entry);
         }
         return removed;
+    }
+
+    private static boolean removeUnchanged(DictMap<?, ?> dict, MapEntry entry) {
+        return ExactMatch.write(
+                ExactMatch.isNeededFor(entry.getValue()),
+                exact -> dict.executor.execute(dict.requests.change(entry.getKey(), entry.getValue(), null, exact)));
     }
 
     static final class Keys<K, V> extends AbstractSet<K> {
@@ -111,6 +117,29 @@ final class DictViews {
         }
 
         @Override
+        public boolean remove(@Nullable Object value) {
+            EntryPages entries = new EntryPages(dict.requests, dict.executor::query, EntryPages.PAGE);
+            while (entries.hasNext()) {
+                MapEntry entry = entries.next();
+                if (Objects.equals(value, dict.codec.decodeValue(entry.getValue())) && removeUnchanged(dict, entry)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        @Override
+        public boolean removeAll(Collection<?> removed) {
+            return removeIf(removed::contains);
+        }
+
+        @Override
+        public boolean retainAll(Collection<?> kept) {
+            Objects.requireNonNull(kept, "kept");
+            return removeIf(each -> !kept.contains(each));
+        }
+
+        @Override
         public boolean removeIf(Predicate<? super V> condition) {
             Objects.requireNonNull(condition, "condition");
             return DictViews.removeIf(dict, entry -> condition.test(dict.codec.decodeValue(entry.getValue())));
@@ -137,6 +166,24 @@ final class DictViews {
         private Map.Entry<K, V> live(MapEntry entry) {
             return new LiveEntry<>(
                     dict, dict.codec.decodeKey(entry.getKey()), dict.codec.decodeValue(entry.getValue()));
+        }
+
+        @Override
+        public boolean removeAll(Collection<?> removed) {
+            if (size() <= removed.size()) {
+                return removeIf(removed::contains);
+            }
+            boolean hasChanged = false;
+            for (Object each : removed) {
+                hasChanged |= remove(each);
+            }
+            return hasChanged;
+        }
+
+        @Override
+        public boolean retainAll(Collection<?> kept) {
+            Objects.requireNonNull(kept, "kept");
+            return removeIf(each -> !kept.contains(each));
         }
 
         @Override

@@ -2,7 +2,7 @@
 package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.internal.command.CommandExecutor;
-import io.holdfast.client.internal.command.TypedCommand;
+import io.holdfast.client.internal.command.ExactMatch;
 import io.holdfast.protocol.v1.DictReply;
 import io.holdfast.protocol.v1.Value;
 import java.util.function.Function;
@@ -53,9 +53,8 @@ record EntryUpdates<K, V>(CommandExecutor executor, DictRequests requests, Entry
         if (before == null) {
             return after != null && executor.execute(requests.putIfAbsent(key, codec.value(after), DictReply::getDone));
         }
-        TypedCommand<Boolean> change = after == null
-                ? requests.remove(key, before, DictReply::getDone)
-                : requests.replace(key, before, codec.value(after), DictReply::getDone);
-        return executor.execute(change);
+        Value value = after == null ? null : codec.value(after);
+        return ExactMatch.write(
+                ExactMatch.isNeededFor(before), exact -> executor.execute(requests.change(key, before, value, exact)));
     }
 }

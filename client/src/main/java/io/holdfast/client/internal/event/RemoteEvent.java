@@ -10,6 +10,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteSignal;
 import io.holdfast.client.lock.LockHandle;
@@ -105,7 +106,7 @@ public final class RemoteEvent extends RemoteSignal<EventInfo> implements Shared
     @Override
     protected WaitCommand<Boolean> waitCommand(long timeoutNanos) {
         EventWait.Builder wait =
-                EventWait.newBuilder().setOwnerTag(Thread.currentThread().getId());
+                EventWait.newBuilder().setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.SIGNAL,
                 timeoutNanos,

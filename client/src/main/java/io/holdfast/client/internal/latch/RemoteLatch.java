@@ -7,6 +7,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteSignal;
 import io.holdfast.client.latch.LatchInfo;
@@ -120,7 +121,7 @@ public final class RemoteLatch extends RemoteSignal<LatchInfo> implements Shared
     @Override
     protected WaitCommand<Boolean> waitCommand(long timeoutNanos) {
         LatchWait.Builder wait =
-                LatchWait.newBuilder().setOwnerTag(Thread.currentThread().getId());
+                LatchWait.newBuilder().setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.SIGNAL,
                 timeoutNanos,

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.lock;
 
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.object.Guard;
-import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -34,8 +34,8 @@ final class LockHold {
     private volatile Phase phase = Phase.HELD;
     private volatile @Nullable String loss;
 
-    /** The thread that has acquired a lock that is not reentrant. */
-    private volatile @Nullable WeakReference<Thread> thread;
+    /** The thread or task that has acquired a lock that is not reentrant. */
+    private volatile @Nullable Owner acquirer;
 
     /**
      * Creates the hold for a grant, without a handle.
@@ -114,24 +114,20 @@ final class LockHold {
     /**
      * Returns whether the hold has ended without a release, and the client may forget it. An {@code unlock} of a lock
      * that is not reentrant needs its hold: without it, the call would release the grant of another thread. So such a
-     * hold stays as long as its thread lives.
+     * hold stays as long as its thread or task runs.
      */
     boolean isForgettable(long now) {
-        return (!isWaiting() && lease.isAbandoned(now) && (reentrant || hasThreadEnded()))
+        return (!isWaiting() && lease.isAbandoned(now) && (reentrant || hasAcquirerEnded()))
                 || (!key.part().isEmpty() && isLost());
     }
 
-    void acquiredBy(Thread acquirer) {
-        thread = new WeakReference<>(acquirer);
+    void acquiredBy(Owner caller) {
+        acquirer = caller;
     }
 
-    private boolean hasThreadEnded() {
-        WeakReference<Thread> known = thread;
-        if (known == null) {
-            return false;
-        }
-        Thread acquirer = known.get();
-        return acquirer == null || !acquirer.isAlive();
+    private boolean hasAcquirerEnded() {
+        Owner known = acquirer;
+        return known != null && known.hasEnded();
     }
 
     /** Returns whether the owner may hold the lock, and has not begun to release its last hold. */

@@ -8,6 +8,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.transaction.RemoteStep;
@@ -54,7 +55,7 @@ final class LockRequests {
     }
 
     /** An owner whose acquires other threads send. */
-    private record Caller(long getAsLong, Thread thread) implements LongSupplier {}
+    private record Caller(long getAsLong, Owner acquirer) implements LongSupplier {}
 
     private LockRequests(
             ObjectRef object,
@@ -76,16 +77,16 @@ final class LockRequests {
     }
 
     static LockRequests ofLock(ObjectRef object, boolean owned, CommandExecutor executor) {
-        return new LockRequests(object, "", 0, owned, false, LockRequests::thread, executor, heldLocks(executor));
+        return new LockRequests(object, "", 0, owned, false, Owner::currentTag, executor, heldLocks(executor));
     }
 
     static LockRequests ofRLock(ObjectRef object, CommandExecutor executor) {
-        return new LockRequests(object, "", 0, true, true, LockRequests::thread, executor, heldLocks(executor));
+        return new LockRequests(object, "", 0, true, true, Owner::currentTag, executor, heldLocks(executor));
     }
 
     static LockRequests ofReadLock(ObjectRef object, CommandExecutor executor) {
         HeldLocks holds = executor.client().state(ReadHolds.class, ReadHolds::new).holds;
-        return new LockRequests(object, "", 0, true, true, LockRequests::thread, executor, holds);
+        return new LockRequests(object, "", 0, true, true, Owner::currentTag, executor, holds);
     }
 
     private static HeldLocks heldLocks(CommandExecutor executor) {
@@ -97,7 +98,7 @@ final class LockRequests {
     }
 
     LockRequests ownedByCaller() {
-        return ownedBy(new Caller(owner(), Thread.currentThread()));
+        return ownedBy(new Caller(owner(), Owner.current()));
     }
 
     LockRequests forKey(String ofTable) {
@@ -106,10 +107,6 @@ final class LockRequests {
 
     LockRequests withLease(Duration lease) {
         return new LockRequests(object, key, HoldLease.nanos(lease), owned, reentrant, owner, executor, heldLocks);
-    }
-
-    private static long thread() {
-        return Thread.currentThread().getId();
     }
 
     ObjectRef object() {
@@ -197,7 +194,7 @@ final class LockRequests {
     private WaitCommand<@Nullable LockHandle> acquire(SharedMutex facade, long timeoutNanos, LongSupplier position) {
         long tag = owner();
         LockAcquire.Builder acquire = LockAcquire.newBuilder().setOwnerTag(tag).setLeaseNanos(leaseNanos);
-        Thread thread = owner instanceof Caller caller ? caller.thread() : Thread.currentThread();
+        Owner acquirer = owner instanceof Caller caller ? caller.acquirer() : Owner.current();
         long begun = System.nanoTime();
         AtomicReference<@Nullable RemoteLockHandle> handle = new AtomicReference<>();
         return WaitCommand.of(
@@ -215,7 +212,7 @@ final class LockRequests {
                         RemoteLockHandle granted = record(facade, tag, position, begun, completion.reply(), session);
                         handle.set(granted);
                         if (!reentrant) {
-                            granted.hold().acquiredBy(thread);
+                            granted.hold().acquiredBy(acquirer);
                         }
                     }
                 });

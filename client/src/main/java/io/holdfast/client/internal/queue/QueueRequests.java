@@ -7,6 +7,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.protocol.v1.Command;
@@ -71,7 +72,7 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
         QueuePut.Builder put = QueuePut.newBuilder()
                 .addAllValues(values)
                 .setDelayNanos(delayNanos)
-                .setOwnerTag(Thread.currentThread().getId());
+                .setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.ITEM,
                 timeoutNanos,
@@ -118,7 +119,7 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
         QueueGet.Builder get = QueueGet.newBuilder()
                 .setMax(max)
                 .setDeliver(deliver)
-                .setOwnerTag(Thread.currentThread().getId());
+                .setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                         WaitPolicy.ITEM,
                         timeoutNanos,
@@ -133,7 +134,7 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
     /** Waits until all items are processed. The result is false after a timeout. */
     WaitCommand<Boolean> join(long timeoutNanos) {
         QueueJoin.Builder join =
-                QueueJoin.newBuilder().setOwnerTag(Thread.currentThread().getId());
+                QueueJoin.newBuilder().setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.SIGNAL,
                 timeoutNanos,

@@ -8,6 +8,7 @@ import io.holdfast.client.internal.command.Recorder;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.transaction.RemoteStep;
@@ -36,7 +37,7 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
     private <T extends @Nullable Object> WaitCommand<T> acquire(int permits, long timeoutNanos, T granted, T timedOut) {
         SemaphoreAcquire.Builder acquire = SemaphoreAcquire.newBuilder()
                 .setPermits(checked(permits))
-                .setOwnerTag(Thread.currentThread().getId());
+                .setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                         WaitPolicy.GRANT,
                         timeoutNanos,

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transaction;
 
-import io.holdfast.client.errors.DecodingException;
-import io.holdfast.client.errors.HoldfastException;
+import io.holdfast.client.errors.ClientClosedException;
+import io.holdfast.client.errors.ClusterUnavailableException;
+import io.holdfast.client.errors.ObjectDeletedException;
+import io.holdfast.client.errors.PermissionDeniedException;
+import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.errors.TransactionConflictException;
 import io.holdfast.client.internal.command.CommandExecutor;
-import io.holdfast.client.step.Precondition;
+import io.holdfast.client.internal.command.ExactMatch;
+import io.holdfast.client.internal.concurrent.Owner;
+import io.holdfast.client.internal.transaction.RemoteRead.Test;
 import io.holdfast.client.step.Read;
 import io.holdfast.client.step.Step;
 import io.holdfast.client.transaction.Attempt;
 import io.holdfast.client.transaction.Transaction;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -29,8 +36,9 @@ public final class OptimisticAttempt implements Attempt {
     private static final long MOST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final CommandExecutor executor;
-    private final List<Precondition> unchanged = new ArrayList<>();
+    private final List<Test> unchanged = new ArrayList<>();
     private final List<Step<?>> steps = new ArrayList<>();
+    private int readCount;
     private boolean isOver;
 
     private OptimisticAttempt(CommandExecutor executor) {
@@ -40,6 +48,18 @@ public final class OptimisticAttempt implements Attempt {
     /** Calls the function until one of its attempts commits, and returns the result of that call. */
     public static <T extends @Nullable Object> T run(
             CommandExecutor executor, int attempts, Function<? super Attempt, T> function) {
+        return run(executor, attempts, function, Owner.current());
+    }
+
+    /** Runs the attempts on the callback executor. The caller of this method owns the locks that the steps acquire. */
+    public static <T extends @Nullable Object> CompletableFuture<T> runAsync(
+            CommandExecutor executor, Function<? super Attempt, T> function) {
+        Owner caller = Owner.current();
+        return executor.callbacks().supplyAsync(() -> run(executor, DEFAULT_ATTEMPTS, function, caller));
+    }
+
+    private static <T extends @Nullable Object> T run(
+            CommandExecutor executor, int attempts, Function<? super Attempt, T> function, Owner caller) {
         if (attempts < 1) {
             throw new IllegalArgumentException("The number of attempts is not positive: " + attempts);
         }
@@ -51,7 +71,7 @@ public final class OptimisticAttempt implements Attempt {
             T result;
             try {
                 result = function.apply(attempt);
-            } catch (RuntimeException e) {
+            } catch (Throwable e) { // also a failed assertion, or a checked exception of another JVM language
                 if (attempt.mayBeInconsistent(e)) {
                     continue;
                 }
@@ -59,7 +79,7 @@ public final class OptimisticAttempt implements Attempt {
             } finally {
                 attempt.isOver = true;
             }
-            if (attempt.commit()) {
+            if (caller.call(attempt::commit)) {
                 return result;
             }
         }
@@ -73,25 +93,49 @@ public final class OptimisticAttempt implements Attempt {
     }
 
     private boolean commit() {
-        return (steps.isEmpty() && unchanged.size() <= 1)
-                || conditions().then(steps).commit().succeeded();
+        try {
+            return (steps.isEmpty() && readCount <= 1) || commit(unchanged, steps);
+        } catch (IndexOutOfBoundsException
+                | ObjectDeletedException
+                | PermissionDeniedException
+                | IllegalArgumentException refusal) { // these can precede the test of a false condition
+            if (mayBeInconsistent(refusal)) {
+                return false;
+            }
+            throw refusal;
+        }
     }
 
-    /** Returns whether reads of different moments may have caused the exception of the function. */
-    private boolean mayBeInconsistent(RuntimeException thrown) {
-        if (unchanged.isEmpty() || (thrown instanceof HoldfastException && !(thrown instanceof DecodingException))) {
+    private boolean commit(List<Test> conditions, List<Step<?>> then) {
+        return ExactMatch.write(conditions.stream().anyMatch(Test::needsExactMatch), exact -> {
+            Transaction transaction = new RemoteTransaction(executor).then(then);
+            conditions.forEach(each -> transaction.when(exact ? each.exact() : each));
+            return transaction.commit().succeeded();
+        });
+    }
+
+    /** Returns whether a read is outdated, so that it may have caused the exception. */
+    private boolean mayBeInconsistent(Throwable thrown) {
+        if (thrown instanceof SessionLostException
+                || thrown instanceof ClusterUnavailableException
+                || thrown instanceof ClientClosedException
+                || thrown instanceof InterruptedException) {
             return false;
         }
         try {
-            return !conditions().commit().succeeded();
+            for (int from = 0; from < unchanged.size(); from += Limits.TRANSACTION_STEPS) {
+                int to = Math.min(unchanged.size(), from + Limits.TRANSACTION_STEPS);
+                if (!commit(unchanged.subList(from, to), List.of())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IndexOutOfBoundsException | ObjectDeletedException | PermissionDeniedException e) {
+            return true; // the cluster has answered this read before
         } catch (RuntimeException e) {
             thrown.addSuppressed(e);
             return false;
         }
-    }
-
-    private Transaction conditions() {
-        return new RemoteTransaction(executor).when(unchanged.toArray(Precondition[]::new));
     }
 
     @Override
@@ -114,7 +158,16 @@ public final class OptimisticAttempt implements Attempt {
         RemoteRead<T> own = (RemoteRead<T>) RemoteStep.require(read, executor.client());
         Supplier<Answer> pending = executor.beginQuery(own.query().toBuilder());
         return () -> {
-            Answer answer = pending.get();
+            readCount++; // also if the object is deleted, which is final and so needs no condition
+            Answer answer;
+            try {
+                answer = pending.get();
+            } catch (IndexOutOfBoundsException e) {
+                if (own.query().hasList()) { // the length of an array never changes
+                    unchanged.add(own.isStillOutOfBounds());
+                }
+                throw e;
+            }
             unchanged.add(own.isUnchanged(answer));
             return own.decode(answer);
         };

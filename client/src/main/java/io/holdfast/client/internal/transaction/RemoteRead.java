@@ -3,12 +3,14 @@ package io.holdfast.client.internal.transaction;
 
 import io.holdfast.client.internal.command.ClientContext;
 import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.command.ExactMatch;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.step.Precondition;
 import io.holdfast.client.step.Read;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Comparison;
 import io.holdfast.protocol.v1.Comparison.Operator;
+import io.holdfast.protocol.v1.ListSize;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.TransactionStep;
 import io.holdfast.protocol.v1.Value;
@@ -25,7 +27,15 @@ public final class RemoteRead<T extends @Nullable Object> extends RemoteStep<T> 
     private final boolean ofRevision;
 
     /** A comparison, and the read whose client it belongs to. */
-    record Test(RemoteRead<?> read, Comparison comparison) implements Precondition {}
+    record Test(RemoteRead<?> read, Comparison comparison) implements Precondition {
+        boolean needsExactMatch() {
+            return ExactMatch.isNeededFor(comparison.getOperand());
+        }
+
+        Test exact() {
+            return new Test(read, comparison.toBuilder().setExact(true).build());
+        }
+    }
 
     private RemoteRead(
             ClientContext client,
@@ -116,11 +126,20 @@ public final class RemoteRead<T extends @Nullable Object> extends RemoteStep<T> 
     }
 
     /** Returns the condition that the answer is still the same. A revision is shorter than the value of an entry. */
-    Precondition isUnchanged(Answer answer) {
+    Test isUnchanged(Answer answer) {
         long revision = answer.getDict().getFound().getRevision();
         return revision != 0
                 ? test(Operator.EQUAL, integer(revision), true)
                 : test(Operator.EQUAL, observed.apply(answer), ofRevision);
+    }
+
+    /** Returns the condition that a list still lacks the element that this step reads. */
+    Test isStillOutOfBounds() {
+        long index = query.getList().getGet().getIndex();
+        Comparison.Builder size =
+                Comparison.newBuilder().setOperator(Operator.AT_MOST).setOperand(integer(index < 0 ? -index - 1 : index));
+        size.getQueryBuilder().setList(query.getList().toBuilder().setSize(ListSize.getDefaultInstance()));
+        return new Test(this, size.build());
     }
 
     @Override
@@ -163,7 +182,7 @@ public final class RemoteRead<T extends @Nullable Object> extends RemoteStep<T> 
         return test(Operator.AT_LEAST, encoder.apply(number), ofRevision);
     }
 
-    private Precondition test(Operator operator, @Nullable Value operand, boolean comparesRevision) {
+    private Test test(Operator operator, @Nullable Value operand, boolean comparesRevision) {
         Comparison.Builder comparison =
                 Comparison.newBuilder().setQuery(query).setOperator(operator).setOfRevision(comparesRevision);
         return new Test(this, (operand == null ? comparison : comparison.setOperand(operand)).build());

@@ -6,6 +6,7 @@ import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.ScalarCodecs;
 import io.holdfast.client.internal.codec.ValueCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.command.ExactMatch;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
@@ -162,7 +163,8 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
         while (true) {
             Value before = executor.query(getQuery());
             T result = function.apply(decode(before));
-            if (executor.execute(compareAndSetCommand(before, encode(result)))) {
+            Value after = encode(result);
+            if (ExactMatch.write(ExactMatch.isNeededFor(before), exact -> executor.execute(compareAndSetCommand(before, after, exact)))) {
                 return result;
             }
         }
@@ -206,10 +208,14 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
     }
 
     TypedCommand<Boolean> compareAndSetCommand(Value expected, Value update) {
+        return compareAndSetCommand(expected, update, false);
+    }
+
+    private TypedCommand<Boolean> compareAndSetCommand(Value expected, Value update, boolean exact) {
         return new TypedCommand<>(
                 command(ValueCommand.newBuilder()
                         .setCompareAndSet(ValueCompareAndSet.newBuilder()
-                                .setExpected(expected)
+                                .setExpected(expected).setExact(exact)
                                 .setUpdate(update))),
                 reply -> reply.getDecided());
     }
