@@ -9,11 +9,13 @@ import io.holdfast.client.internal.codec.ScalarCodecs;
 import io.holdfast.client.internal.codec.ValueCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ArrayParameters;
 import io.holdfast.protocol.v1.Cells;
 import io.holdfast.protocol.v1.Parameters;
@@ -22,6 +24,7 @@ import io.holdfast.protocol.v1.Value;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -276,19 +279,26 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
 
     @Override
     public Iterator<T> iterator() {
-        return new CellIterator<>(length, this::read);
+        return cells(this::read);
+    }
+
+    private Iterator<T> cells(BiFunction<Integer, Integer, List<T>> range) {
+        record Page<C>(List<C> cells, int end) {}
+        return new PageIterator<Page<T>, T>(new Page<>(List.of(), 0), Page::cells, page -> page.end() == length, last -> {
+            int end = last.end() + Math.min(Limits.PAGE_ROWS, length - last.end());
+            return new Page<>(range.apply(last.end(), end), end);
+        });
     }
 
     /**
      * Calls a function with an iterator over all cells at one point in time. The function may be called several times.
      */
     <R> R inOneInstant(Function<Iterator<T>, R> work) {
-        if (length <= CellIterator.PAGE) {
+        if (length <= Limits.PAGE_ROWS) {
             return work.apply(read().iterator());
         }
         return executor.reads()
-                .inOneInstant(cursor -> work.apply(new CellIterator<>(
-                        length, (from, to) -> ranges.read(cursor, RemoteArrayView.slice(from, to), format))));
+                .inOneInstant(cursor -> work.apply(cells((from, to) -> ranges.read(cursor, RemoteArrayView.slice(from, to), format))));
     }
 
     @Override

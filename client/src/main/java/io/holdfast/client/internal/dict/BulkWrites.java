@@ -4,7 +4,7 @@ package io.holdfast.client.internal.dict;
 import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.TypedCommand;
-import io.holdfast.client.internal.session.SessionLimits;
+import io.holdfast.protocol.Batch;
 import io.holdfast.protocol.v1.MapEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,25 +28,17 @@ record BulkWrites<K, V>(CommandExecutor executor, DictRequests requests, EntryCo
 
     /** Puts all entries with few commands. It encodes the entries of a command while the previous one is in flight. */
     void putAll(Map<? extends K, ? extends V> map) {
-        SessionLimits limits = executor.limits();
+        Batch<MapEntry> batch = executor.limits().batch(Batch.KEYS);
         Runnable awaitPrevious = () -> {};
-        List<MapEntry> entries = new ArrayList<>();
-        long bytes = 0;
         for (Map.Entry<? extends K, ? extends V> each : map.entrySet()) {
-            MapEntry entry = codec.entry(each);
-            long size = entry.getSerializedSize()
-                    + SessionLimits.partBytes(entry.getKey())
-                    + SessionLimits.partBytes(entry.getValue());
-            if (!entries.isEmpty() && !limits.fitsUpdate(entries.size() + 1, bytes + size)) {
+            List<MapEntry> full = batch.add(codec.entry(each));
+            if (!full.isEmpty()) {
                 awaitPrevious.run();
-                awaitPrevious = send(List.copyOf(entries));
-                entries.clear();
-                bytes = 0;
+                awaitPrevious = send(full);
             }
-            entries.add(entry);
-            bytes += size;
         }
         awaitPrevious.run();
+        List<MapEntry> entries = batch.take();
         if (!entries.isEmpty()) {
             send(entries).run();
         }

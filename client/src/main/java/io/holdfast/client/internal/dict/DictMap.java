@@ -5,13 +5,17 @@ import io.holdfast.client.dict.CacheOptions;
 import io.holdfast.client.dict.CachedDict;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.object.ContentWalk;
 import io.holdfast.client.internal.watch.RemoteChanges;
 import io.holdfast.client.internal.watch.WatchSpec;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.Changes;
+import io.holdfast.protocol.v1.DictReply;
+import io.holdfast.protocol.v1.MapEntry;
 import java.util.AbstractMap;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,6 +60,12 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public void putAll(Map<? extends K, ? extends V> map) {
         bulk.putAll(isSame(map) ? executor.reads().read(whole.copy()) : map);
+    }
+
+    /** Iterates over the entries in their order. */
+    final <T> Iterator<T> iterator(Function<MapEntry, T> reader) {
+        return requests.entries(executor::query, PageIterator.FIRST_PAGE)
+                .decoded(reader, entry -> executor.execute(requests.remove(entry.getKey(), null, DictReply::getDone)));
     }
 
     /** Returns whether the other object is an instance for the same dict. */

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.protocol.v1.Command;
@@ -130,6 +131,11 @@ record DictRequests(
             change.command().getDictBuilder().getReplaceBuilder().setExact(exact);
         }
         return change;
+    }
+
+    /** Reads the first page, and iterates over all entries. {@code asker} queries the cluster or a cursor. */
+    PageIterator<DictEntries, MapEntry> entries(Function<TypedQuery<DictEntries>, DictEntries> asker, int firstPage) {
+        return new PageIterator<>(asker.apply(page(null, firstPage)), DictEntries::getEntriesList, page -> page.getNext() == 0, last -> asker.apply(page(last, PageIterator.PAGE)));
     }
 
     TypedCommand<@Nullable Void> clear() {

@@ -4,6 +4,7 @@ package io.holdfast.client.internal.dict;
 import io.holdfast.client.internal.codec.DecodedKeys;
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.command.PagedRead;
 import io.holdfast.client.internal.command.PagedReads;
 import io.holdfast.client.internal.watch.Subscriptions;
@@ -50,14 +51,14 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
                 .baseline(
                         WatchSpec.of(requests.object()),
                         () -> reads.read(new PagedRead<Baseline<DictEntries>, Baseline<R>>(
-                                Subscriptions.withRevision(requests.page(null, EntryPages.PAGE)),
+                                Subscriptions.withRevision(requests.page(null, PageIterator.PAGE)),
                                 first -> first.state().getNext() == 0,
                                 first -> new Baseline<>(
                                         reader.apply(
                                                 first.state().getEntriesList().iterator()),
                                         first.revision()),
                                 cursor -> new Baseline<>(
-                                        reader.apply(new EntryPages(requests, cursor::query, EntryPages.PAGE)),
+                                        reader.apply(requests.entries(cursor::query, PageIterator.PAGE)),
                                         cursor.revision()))));
     }
 
@@ -132,11 +133,11 @@ record DictSnapshot<K, V>(CommandExecutor executor, DictRequests requests, Entry
 
     /** Returns a read whose reader takes at most {@code limit} entries. */
     <R> PagedRead<DictEntries, R> reading(long limit, Function<Iterator<MapEntry>, R> reader) {
-        int firstPage = (int) Math.min(limit, EntryPages.PAGE);
+        int firstPage = (int) Math.min(limit, PageIterator.PAGE);
         return new PagedRead<>(
                 requests.page(null, firstPage),
                 first -> first.getNext() == 0 || first.getEntriesCount() == limit,
                 first -> reader.apply(first.getEntriesList().iterator()),
-                cursor -> reader.apply(new EntryPages(requests, cursor::query, firstPage)));
+                cursor -> reader.apply(requests.entries(cursor::query, firstPage)));
     }
 }

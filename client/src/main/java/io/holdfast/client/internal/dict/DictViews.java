@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.internal.command.ExactMatch;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.protocol.v1.DictReply;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
@@ -26,7 +27,7 @@ final class DictViews {
      */
     private static <K, V> boolean removeIf(DictMap<K, V> dict, Predicate<MapEntry> condition) {
         boolean removed = false;
-        EntryPages entries = new EntryPages(dict.requests, dict.executor::query, EntryPages.PAGE);
+        Iterator<MapEntry> entries = dict.requests.entries(dict.executor::query, PageIterator.PAGE);
         while (entries.hasNext()) {
             MapEntry entry = entries.next();
             removed |= condition.test(entry) && removeUnchanged(dict, entry);
@@ -49,7 +50,7 @@ final class DictViews {
 
         @Override
         public Iterator<K> iterator() {
-            return new DictIterator<>(dict, entry -> dict.codec.decodeKey(entry.getKey()));
+            return dict.iterator(entry -> dict.codec.decodeKey(entry.getKey()));
         }
 
         @Override
@@ -93,7 +94,7 @@ final class DictViews {
 
         @Override
         public Iterator<V> iterator() {
-            return new DictIterator<>(dict, entry -> dict.codec.decodeValue(entry.getValue()));
+            return dict.iterator(entry -> dict.codec.decodeValue(entry.getValue()));
         }
 
         @Override
@@ -118,7 +119,7 @@ final class DictViews {
 
         @Override
         public boolean remove(@Nullable Object value) {
-            EntryPages entries = new EntryPages(dict.requests, dict.executor::query, EntryPages.PAGE);
+            Iterator<MapEntry> entries = dict.requests.entries(dict.executor::query, PageIterator.PAGE);
             while (entries.hasNext()) {
                 MapEntry entry = entries.next();
                 if (Objects.equals(value, dict.codec.decodeValue(entry.getValue())) && removeUnchanged(dict, entry)) {
@@ -160,7 +161,7 @@ final class DictViews {
 
         @Override
         public Iterator<Map.Entry<K, V>> iterator() {
-            return new DictIterator<>(dict, this::live);
+            return dict.iterator(this::live);
         }
 
         private Map.Entry<K, V> live(MapEntry entry) {

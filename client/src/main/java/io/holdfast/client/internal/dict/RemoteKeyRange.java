@@ -67,7 +67,7 @@ final class RemoteKeyRange<V> implements KeyRange<V> {
 
     @Override
     public Iterator<Map.Entry<String, V>> iterator() {
-        return new DictIterator<>(dict, this::decode);
+        return dict.iterator(this::decode);
     }
 
     private Map.Entry<String, V> decode(MapEntry entry) {

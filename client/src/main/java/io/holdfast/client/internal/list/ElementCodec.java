@@ -4,7 +4,7 @@ package io.holdfast.client.internal.list;
 import io.holdfast.client.codec.Codec;
 import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
-import io.holdfast.client.internal.session.SessionLimits;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ListReply;
 import io.holdfast.protocol.v1.Value;
 import java.util.ArrayList;
@@ -58,23 +58,7 @@ record ElementCodec<E extends @Nullable Object>(ContentCodec<E> elements, Comman
 
     /** Splits values into as few parts as possible that fit into one command each. */
     List<List<Value>> parts(List<Value> all) {
-        SessionLimits limits = executor.limits();
-        List<List<Value>> parts = new ArrayList<>();
-        int begin = 0;
-        long bytes = 0;
-        for (int i = 0; i < all.size(); i++) {
-            long more = all.get(i).getSerializedSize() + SessionLimits.partBytes(all.get(i));
-            if (i > begin && !limits.fitsBulk(i + 1 - begin, bytes + more)) {
-                parts.add(all.subList(begin, i));
-                begin = i;
-                bytes = 0;
-            }
-            bytes += more;
-        }
-        if (begin < all.size()) {
-            parts.add(all.subList(begin, all.size()));
-        }
-        return parts;
+        return executor.limits().<Value>batch(Limits.BULK_VALUES).split(all);
     }
 
     /**

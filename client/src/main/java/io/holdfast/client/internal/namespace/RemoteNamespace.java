@@ -8,6 +8,7 @@ import io.holdfast.client.internal.codec.RoundTrip;
 import io.holdfast.client.internal.codec.ValueCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.command.PagedRead;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
@@ -189,7 +190,7 @@ public final class RemoteNamespace extends RemoteObject<NamespaceInfo> implement
                 requests.page("", namesOnly),
                 first -> first.getNext().isEmpty(),
                 first -> reader.apply(first.getAttributesList().iterator()),
-                cursor -> reader.apply(new AttributePages(requests, cursor, namesOnly)));
+                cursor -> reader.apply(new PageIterator<>(cursor.query(requests.page("", namesOnly)), NamespaceAttributes::getAttributesList, page -> page.getNext().isEmpty(), page -> cursor.query(requests.page(page.getNext(), namesOnly)))));
     }
 
     @Override

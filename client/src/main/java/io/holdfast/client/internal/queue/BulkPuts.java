@@ -59,35 +59,20 @@ record BulkPuts<E>(CommandExecutor executor, QueueRequests requests, ContentCode
      * @throws IllegalStateException if there is not enough room; the items that fit were put
      */
     boolean addAll(Collection<? extends E> items) {
-        List<Value> left = encoded(items);
-        boolean any = !left.isEmpty();
-        int most = left.size();
-        while (!left.isEmpty()) {
-            int count = fitting(left, most);
-            if (executor.awaitUninterruptibly(requests.offer(left.subList(0, count), 0))) {
-                left = left.subList(count, left.size());
-            } else if (count == 1) {
-                throw new IllegalStateException("Queue full");
-            } else {
-                most = count / 2; // there may be room for some of them
-            }
-        }
-        return any;
+        List<Value> values = encoded(items);
+        add(values, (int) (maxsize == 0 ? values.size() : Math.min(values.size(), maxsize)));
+        return !values.isEmpty();
     }
 
-    /** Returns how many of the first values one command can put, up to {@code most}. */
-    private int fitting(List<Value> values, int most) {
-        long bound = maxsize == 0 ? most : Math.min(most, maxsize);
-        int count = 1;
-        long bytes = bytesOf(values.get(0)) + SessionLimits.partBytes(values.get(0));
-        while (count < bound && count < values.size()) {
-            bytes += bytesOf(values.get(count)) + SessionLimits.partBytes(values.get(count));
-            if (!executor.limits().fitsBulk(count + 1, bytes)) {
-                return count;
+    private void add(List<Value> values, int mostAtOnce) {
+        for (List<Value> part : executor.limits().<Value>batch(mostAtOnce).split(values)) {
+            if (!executor.awaitUninterruptibly(requests.offer(part, 0))) {
+                if (part.size() == 1) {
+                    throw new IllegalStateException("Queue full");
+                }
+                add(part, part.size() / 2); // there may be room for some of them
             }
-            count++;
         }
-        return count;
     }
 
     private static long bytesOf(Value value) {

@@ -3,8 +3,10 @@ package io.holdfast.client.internal.queue;
 
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.internal.codec.ContentCodec;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.command.PagedRead;
 import io.holdfast.client.internal.command.ReadCursor;
+import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.object.ContentWalk;
 import io.holdfast.client.internal.object.Inspections;
@@ -12,6 +14,7 @@ import io.holdfast.client.queue.QueueInfo;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.protocol.v1.QueueFound;
+import io.holdfast.protocol.v1.QueueItem;
 import io.holdfast.protocol.v1.QueueItems;
 import io.holdfast.protocol.v1.QueueRemoved;
 import io.holdfast.protocol.v1.Value;
@@ -24,6 +27,7 @@ import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the methods of a queue that do not wait, and the reads of all items. */
@@ -225,18 +229,18 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
     }
 
     private List<E> copy(ReadCursor cursor) {
-        QueueItems page = cursor.query(requests.page(0, PAGE_ROWS, items -> items));
-        List<E> copy = new ArrayList<>(decoded(page));
-        while (page.getNext() != 0) {
-            page = cursor.query(requests.page(page.getNext(), PAGE_ROWS, items -> items));
-            copy.addAll(decoded(page));
-        }
+        List<E> copy = new ArrayList<>();
+        items(cursor::query, PAGE_ROWS).forEachRemaining(item -> copy.add(codec.decode(item.getValue())));
         return copy;
+    }
+
+    private PageIterator<QueueItems, QueueItem> items(Function<TypedQuery<QueueItems>, QueueItems> asker, int firstPage) {
+        return new PageIterator<>(asker.apply(requests.page(0, firstPage, page -> page)), QueueItems::getItemsList, page -> page.getNext() == 0, last -> asker.apply(requests.page(last.getNext(), PAGE_ROWS, page -> page)));
     }
 
     @Override
     public Iterator<E> iterator() {
-        return new QueueIterator<>(requests, codec);
+        return items(requests.executor()::query, PageIterator.FIRST_PAGE).decoded(item -> codec.decode(item.getValue()), item -> requests.executor().execute(requests.removeItem(item.getId())));
     }
 
     @Override

@@ -2,13 +2,13 @@
 package io.holdfast.client.internal.session;
 
 import static io.holdfast.protocol.Limits.BULK_VALUES;
-import static io.holdfast.protocol.Limits.FRAME_BYTES;
 import static io.holdfast.protocol.Limits.UPDATE_ENTRIES;
 
+import com.google.protobuf.Message;
 import io.holdfast.client.internal.codec.WireValues;
+import io.holdfast.protocol.Batch;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Fingerprints;
-import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Cells;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
@@ -34,14 +34,6 @@ public record SessionLimits(
      * later ones.
      */
     private static final int GOOD_FRAME_BYTES = 64 << 10;
-
-    /**
-     * Entries of a dict, and parts of values, in each command of an operation that is split. They are below the limits,
-     * so that other clients wait less, and so that nodes of every release accept them.
-     */
-    private static final int GOOD_ENTRIES = 2_000;
-
-    private static final int GOOD_PARTS = 65_536;
 
     /** Creates the limits of a cluster of the first version. */
     SessionLimits(int maxInFlight, int maxValueBytes, int maxKeyBytes, int maxFrameBytes) {
@@ -117,22 +109,9 @@ public record SessionLimits(
         return checked(key, maxKeyBytes, "key", "for a key");
     }
 
-    /**
-     * Returns the bytes to add for the parts of a value, so that values that {@link #fitsBulk fit} have few enough
-     * parts.
-     */
-    public static long partBytes(Value value) {
-        return (long) ValueParts.of(value) * (FRAME_BYTES / GOOD_PARTS);
-    }
-
-    /**
-     * Returns whether one command can carry these values. If the limits are not known yet, those of this release apply,
-     * so that the parts of a bulk operation are not too large.
-     *
-     * @param bytes the total size, including the overhead of each value
-     */
-    public boolean fitsBulk(int values, long bytes) {
-        return values <= BULK_VALUES && bytes <= Math.min(maxBulkBytes(), bulkBytes(FRAME_BYTES));
+    /** Returns an empty batch for a bulk operation. If the limits are not known yet, those of this release apply. */
+    public <T extends Message> Batch<T> batch(int mostItems) {
+        return new Batch<>(mostItems, maxBulkBytes());
     }
 
     /**
@@ -175,11 +154,6 @@ public record SessionLimits(
         return entries.stream().mapToLong(MapEntry::getSerializedSize).sum();
     }
 
-    /** Returns whether one command of a split operation should write these entries of a dict; see {@link #fitsBulk}. */
-    public boolean fitsUpdate(int entries, long bytes) {
-        return entries <= GOOD_ENTRIES && fitsBulk(entries, bytes);
-    }
-
     /**
      * Checks that one command can write these entries of a dict.
      *
@@ -198,11 +172,7 @@ public record SessionLimits(
      * acknowledgements.
      */
     private int maxBulkBytes() {
-        return bulkBytes(maxFrameBytes);
-    }
-
-    private static int bulkBytes(int frameBytes) {
-        return frameBytes - frameBytes / 16;
+        return maxFrameBytes - maxFrameBytes / 16;
     }
 
     private Value checked(Value value, int bound, String what, String by) {

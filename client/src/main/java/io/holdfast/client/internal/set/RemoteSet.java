@@ -6,12 +6,12 @@ import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.codec.DecodedKeys;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
+import io.holdfast.client.internal.command.PageIterator;
 import io.holdfast.client.internal.command.PagedReads;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.object.ContentWalk;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
-import io.holdfast.client.internal.session.SessionLimits;
 import io.holdfast.client.internal.watch.RemoteChanges;
 import io.holdfast.client.internal.watch.WatchSpec;
 import io.holdfast.client.internal.watch.Watches;
@@ -22,7 +22,9 @@ import io.holdfast.client.set.SetSteps;
 import io.holdfast.client.set.SharedSet;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.Changes;
+import io.holdfast.protocol.Batch;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.SetElements;
 import io.holdfast.protocol.v1.SetParameters;
 import io.holdfast.protocol.v1.Value;
 import java.util.AbstractSet;
@@ -212,26 +214,15 @@ public final class RemoteSet<E extends @Nullable Object> extends AbstractSet<E> 
     /** Sends the elements with few commands, one after the other. Returns whether any has changed the set. */
     private boolean inParts(List<Value> elements, Function<List<Value>, TypedCommand<Boolean>> command) {
         boolean hasChanged = false;
-        int from = 0;
-        long bytes = 0;
-        for (int i = 0; i < elements.size(); i++) {
-            long size = elements.get(i).getSerializedSize() + SessionLimits.partBytes(elements.get(i));
-            if (i > from && !executor.limits().fitsUpdate(i - from + 1, bytes + size)) {
-                hasChanged |= executor.execute(command.apply(elements.subList(from, i)));
-                from = i;
-                bytes = 0;
-            }
-            bytes += size;
-        }
-        if (!elements.isEmpty()) {
-            hasChanged |= executor.execute(command.apply(elements.subList(from, elements.size())));
+        for (List<Value> part : executor.limits().<Value>batch(Batch.KEYS).split(elements)) {
+            hasChanged |= executor.execute(command.apply(part));
         }
         return hasChanged;
     }
 
     @Override
     public Iterator<E> iterator() {
-        return new SetIterator<>(requests);
+        return new PageIterator<>(executor.query(requests.page(0, PageIterator.FIRST_PAGE)), SetElements::getElementsList, page -> page.getNext() == 0, page -> executor.query(requests.page(page.getNext(), SetRequests.PAGE))).<E>decoded(codec::decode, element -> executor.execute(requests.remove(List.of(element))));
     }
 
     @Override

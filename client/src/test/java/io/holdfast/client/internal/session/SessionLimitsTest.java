@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.client.internal.codec.WireValues;
+import io.holdfast.protocol.Batch;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Cells;
 import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Value;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -81,8 +83,8 @@ class SessionLimitsTest {
 
     @Test
     void bulk_whileTheLimitsAreUnknown_isSplitAsThisReleaseTakesIt_butNotRefused() {
-        assertThat(SessionLimits.UNKNOWN.fitsBulk(10, 2 << 20)).isTrue();
-        assertThat(SessionLimits.UNKNOWN.fitsBulk(10, 3 << 20)).isFalse();
+        Value large = Value.newBuilder().setText("x".repeat(1 << 20)).build();
+        assertThat(SessionLimits.UNKNOWN.<Value>batch(10).split(Collections.nCopies(3, large))).extracting(List::size).containsExactly(2, 1);
         SessionLimits.UNKNOWN.checkBulk(10, 3 << 20);
         assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkBulk(10_001, 1))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -91,9 +93,8 @@ class SessionLimitsTest {
 
     @Test
     void update_whileTheLimitsAreUnknown_isSplitAsThisReleaseTakesIt_butNotRefused() {
-        assertThat(SessionLimits.UNKNOWN.fitsUpdate(2_000, 2 << 20)).isTrue();
-        assertThat(SessionLimits.UNKNOWN.fitsUpdate(10, 3 << 20)).isFalse();
-        assertThat(SessionLimits.UNKNOWN.fitsUpdate(2_001, 1)).isFalse();
+        List<Value> keys = Collections.nCopies(2_001, Value.getDefaultInstance());
+        assertThat(SessionLimits.UNKNOWN.<Value>batch(Batch.KEYS).split(keys)).extracting(List::size).containsExactly(2_000, 1);
         SessionLimits.UNKNOWN.checkUpdate(10, 3 << 20);
         SessionLimits.UNKNOWN.checkUpdate(5_000, 1);
         assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkUpdate(5_001, 1))
