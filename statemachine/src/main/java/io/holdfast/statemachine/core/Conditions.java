@@ -56,7 +56,7 @@ public final class Conditions {
         if (!isOrdering(comparison)) {
             boolean isEqual = observed == null
                     ? !comparison.hasOperand()
-                    : comparison.hasOperand() && ValueRules.equal(observed, operand);
+                    : comparison.hasOperand() && ValueRules.matches(observed, operand, comparison.getExact());
             return isEqual == (comparison.getOperator() == Operator.EQUAL);
         }
         if (observed == null || Double.isNaN(observed.getReal()) || Double.isNaN(operand.getReal())) {

@@ -117,7 +117,8 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
             return reply(null, false); // without the value, which the user may have no right to see
         }
         if (previous == null
-                || (command.hasExpected() && !ValueRules.equal(previous.getValue(), command.getExpected()))) {
+                || (command.hasExpected()
+                        && !ValueRules.matches(previous.getValue(), command.getExpected(), command.getExact()))) {
             return reply(previous, false);
         }
         entries.remove(command.getKey(), previous);
@@ -138,7 +139,8 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
         }
         DictEntryRow previous = entries.find(command.getKey());
         if (previous == null
-                || (command.hasExpected() && !ValueRules.equal(previous.getValue(), command.getExpected()))) {
+                || (command.hasExpected()
+                        && !ValueRules.matches(previous.getValue(), command.getExpected(), command.getExact()))) {
             return reply(previous, false);
         }
         entries.put(command.getKey(), command.getValue(), lifetime.ttl(), binding, previous);

@@ -57,7 +57,7 @@ final class QueueCommands {
             return refusal;
         }
         int count = put.getValuesCount();
-        if (queue.row.getPutters().getLength() == 0 && queue.hasRoomFor(count)) {
+        if (put.getBeyondMaxsize() || (queue.row.getPutters().getLength() == 0 && queue.hasRoomFor(count))) {
             for (Value value : put.getValuesList()) {
                 queue.retain(value);
             }
@@ -89,7 +89,7 @@ final class QueueCommands {
         if (queue.row.getState() != State.OPEN) {
             return QueueWaiters.shutDown();
         }
-        if (queue.row.getMaxsize() != 0 && put.getValuesCount() > queue.row.getMaxsize()) {
+        if (queue.row.getMaxsize() != 0 && put.getValuesCount() > queue.row.getMaxsize() && !put.getBeyondMaxsize()) {
             return CommandOutcome.refused(
                     RefusalCode.INVALID_ARGUMENT,
                     "The command puts " + put.getValuesCount() + " values, but the queue can hold at most "

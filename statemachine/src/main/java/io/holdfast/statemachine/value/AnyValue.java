@@ -32,7 +32,7 @@ record AnyValue(ApplyContext context, ObjectId object) {
         if (problem != null) {
             return CommandOutcome.malformed(problem);
         }
-        if (ValueRules.equal(held, command.getExpected())) {
+        if (ValueRules.matches(held, command.getExpected(), command.getExact())) {
             return replace(held, command.getUpdate(), CommandOutcome.decided(true));
         }
         CommandOutcome refusal = SingleValue.CONTENT.refusal(context, command.getUpdate());

@@ -121,6 +121,11 @@ public final class ValueRules {
         return equalWithoutHints(Hints.without(a), Hints.without(b));
     }
 
+    /** Returns whether the values are equal. If {@code exact}, the order of maps and the hints must be the same too. */
+    public static boolean matches(Value a, Value b, boolean exact) {
+        return exact ? Fingerprints.without(a).equals(Fingerprints.without(b)) : equal(a, b);
+    }
+
     /** Returns the test of {@link #equal} for a search. It reads a large target once, and not for each element. */
     public static Predicate<Value> equalTo(Value target) {
         Value plain = Hints.without(target);

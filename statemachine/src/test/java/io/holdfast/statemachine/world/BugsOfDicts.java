@@ -21,7 +21,8 @@ final class BugsOfDicts {
                         Invariant.SEMANTICS,
                         "dict/DictMachine.java",
                         """
-                        (command.hasExpected() && !ValueRules.equal(previous.getValue(), command.getExpected()))) {
+                        (command.hasExpected()
+                        && !ValueRules.matches(previous.getValue(), command.getExpected(), command.getExact()))) {
                             return reply(previous, false);
                         }
                         entries.remove(

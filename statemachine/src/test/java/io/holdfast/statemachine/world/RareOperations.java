@@ -24,6 +24,7 @@ public final class RareOperations {
         values();
         fingerprints();
         hints();
+        exactMatches();
         handles();
         arrays();
         queue();
@@ -57,6 +58,22 @@ public final class RareOperations {
         done(dict + " put { " + key.formatted(1) + " value " + value.formatted("ab") + " } }");
         done(dict + " remove { " + key.formatted(2) + " expected " + value.formatted("ba") + " } }");
         done(dict + " put { " + key.formatted(2) + " value " + value.formatted("ba") + " } }");
+    }
+
+    private void exactMatches() {
+        String list = "{ list {} }";
+        String tuple = "{ list { flavor: TUPLE } }";
+        String dict = "dict { object: " + open("rare/exact", "dict {}");
+        String value = "value { object: " + open("rare/any", "value { typecode: 'O' initial " + list + " }");
+        for (String read : List.of(tuple, list)) {
+            String expected = " exact: true expected " + read;
+            done(dict + " put { key { integer: 1 } value " + list + " } }");
+            done(dict + " replace { key { integer: 1 } value " + list + expected + " } }");
+            done(dict + " remove { key { integer: 1 }" + expected + " } }");
+            done(value + " compare_and_set { update " + list + expected + " } }");
+            Reply reply = done("transaction { conditions { comparison { exact: true operand " + read + " query { " + value + " get {} } } } } }");
+            assertThat(reply.getTransaction().getSucceeded()).isEqualTo(read.equals(list));
+        }
     }
 
     private void hints() {
@@ -110,6 +127,7 @@ public final class RareOperations {
         done(queue + " remove { value { integer: 1 } after: " + (first + 3) + " } }");
         done(queue + " remove_item { id: " + (first + 3) + " } }");
         done(queue + " redrive { max: 1 dead_letter: " + dead + " after: 1 through: " + Long.MAX_VALUE + " } }");
+        done(queue + " put { " + "values { integer: 1 } ".repeat(10) + "beyond_maxsize: true } }");
         done(queue + " clear {} }");
         done(queue + " join { timeout_nanos: 0 owner_tag: 1 } }");
         done(queue + " shutdown { immediate: true } }");
