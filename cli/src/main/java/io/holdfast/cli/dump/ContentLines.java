@@ -143,11 +143,6 @@ record ContentLines(
         if (queue.getState() != QueueInspection.State.OPEN) {
             out.accept(Map.of("shutdown", true));
         }
-        long maxsize = container.getParameters().getQueue().getMaxsize();
-        if (maxsize > 0 && queue.getSize() + withheld > maxsize) {
-            warn.accept("'" + Dump.label(container) + "' has " + (queue.getSize() + withheld)
-                    + " items with its deliveries; raise its maxsize in the dump before you load it");
-        }
     }
 
     private void withheld(QueuePage.Builder page, Supplier<Answer> next) {

@@ -2,6 +2,7 @@
 package io.holdfast.cli.dump;
 
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.InspectQuery;
@@ -22,7 +23,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the containers below a prefix as of one instant. It remembers only the objects that others refer to. */
@@ -49,7 +52,7 @@ public final class Dump {
     private final String prefix;
     private final Consumer<Object> out;
     private final Consumer<String> warn;
-    private final ValueWriter values = new ValueWriter(this::declare);
+    private final ValueWriter values = new ValueWriter(id -> declare(id, Parameters.Builder::getDictBuilder));
     private final Map<Long, String> declared = new HashMap<>();
     private final Deque<Long> nested = new ArrayDeque<>();
     private final Map<String, Long> others = new TreeMap<>();
@@ -79,10 +82,8 @@ public final class Dump {
                 } else {
                     leaveOut(object.getKind());
                 }
-                for (; !nested.isEmpty(); containers++) {
-                    Inspection container = inspect(nested.remove());
-                    out.accept(heading("object", container));
-                    new ContentLines(container, this::ask, values, out, warn).write();
+                while (!nested.isEmpty()) {
+                    containers += writeContainer(nested.remove(), object.getName()) ? 1 : 0;
                 }
             }
             page.setAfter(names.getNext());
@@ -94,12 +95,45 @@ public final class Dump {
         return containers;
     }
 
+    /** Returns false if the user may not read the container. Only its first page shows that, so its line waits. */
+    private boolean writeContainer(long id, String name) {
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        try {
+            Inspection container = inspect(id);
+            Runnable begin = () -> {
+                if (!hasBegun.getAndSet(true)) {
+                    out.accept(heading("object", container));
+                }
+            };
+            if (container.hasValue()) { // its inspection has the content
+                begin.run();
+            }
+            Function<Query.Builder, Answer> pages = query -> {
+                Answer page = ask(query);
+                begin.run();
+                return page;
+            };
+            new ContentLines(container, pages, values, out, warn).write();
+            begin.run();
+        } catch (PermissionDeniedException e) {
+            if (hasBegun.get()) {
+                throw e;
+            }
+            warn.accept("left out '" + declared.getOrDefault(id, name) + "', which this user may not read");
+        }
+        return hasBegun.get();
+    }
+
     private void leaveOut(Kind kind) {
         others.merge(kind.name().replace("KIND_", "").toLowerCase(Locale.ROOT), 1L, Long::sum);
     }
 
-    /** Returns the label of an object. The first call writes its line, which so precedes each reference. */
-    private String declare(long id) {
+    /**
+     * Returns the label of an object. The first call writes its line, which so precedes each reference.
+     *
+     * @param standIn selects the kind of the empty object that replaces one that the user may not inspect
+     */
+    private String declare(long id, Consumer<Parameters.Builder> standIn) {
         String known = declared.get(id);
         if (known != null) {
             return known;
@@ -109,11 +143,20 @@ public final class Dump {
                     "the containers refer to more than " + REFERRED + " objects, or parameters to a chain of more than "
                             + CHAIN + "; use a longer prefix, or 'backup'");
         }
-        Inspection object = inspect(id);
+        Inspection object;
+        try {
+            object = inspect(id);
+        } catch (PermissionDeniedException e) {
+            Inspection.Builder empty = Inspection.newBuilder().setObject(id);
+            standIn.accept(empty.getParametersBuilder());
+            object = empty.build();
+        }
         out.accept(heading("declare", object));
         chain--;
         declared.put(id, label(object));
-        if (object.getName().isEmpty() && CONTAINERS.contains(object.getKind())) {
+        if (object.getKind() == Kind.KIND_UNSPECIFIED) {
+            warn.accept("left out object " + id + ", which is referred to, but which this user may not read; an empty object takes its place");
+        } else if (object.getName().isEmpty() && CONTAINERS.contains(object.getKind())) {
             nested.add(id);
         } else if (object.getName().isEmpty()) {
             leaveOut(object.getKind());
@@ -132,11 +175,11 @@ public final class Dump {
         Map<String, @Nullable Object> line = Fields.of(sort, label(object));
         Parameters.Builder parameters = object.getParameters().toBuilder();
         if (parameters.hasCondition()) {
-            line.put("lock", declare(parameters.getCondition().getLock()));
+            line.put("lock", declare(parameters.getCondition().getLock(), Parameters.Builder::getRlockBuilder));
             parameters.getConditionBuilder().clearLock();
         }
         if (parameters.getQueue().getDeadLetter() != 0) {
-            line.put("dead_letter", declare(parameters.getQueue().getDeadLetter()));
+            line.put("dead_letter", declare(parameters.getQueue().getDeadLetter(), Parameters.Builder::getQueueBuilder));
             parameters.getQueueBuilder().clearDeadLetter();
         }
         if (parameters.hasAttachment()) {

@@ -96,7 +96,7 @@ final class Fields {
     }
 
     static String asText(@Nullable Object json) {
-        if (json instanceof String text && UTF_8.newEncoder().canEncode(text)) {
+        if (json instanceof String text && text.equals(new String(text.getBytes(UTF_8), UTF_8))) {
             return text;
         }
         throw wrong(json, "a text of whole characters");

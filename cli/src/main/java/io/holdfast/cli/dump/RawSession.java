@@ -6,6 +6,8 @@ import io.holdfast.client.internal.command.RawRequests;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.InspectQuery;
+import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Reply;
 import java.io.IOException;
@@ -20,7 +22,29 @@ final class RawSession {
     }
 
     Answer ask(Query.Builder query) {
-        return parsing(() -> Answer.parseFrom(raw.ask(query.build().toByteArray())));
+        return begin(query).get();
+    }
+
+    private Supplier<Answer> begin(Query.Builder query) {
+        Supplier<byte[]> answer = parsing(() -> raw.ask(query.build().toByteArray()));
+        return () -> parsing(() -> Answer.parseFrom(answer.get()));
+    }
+
+    Supplier<Inspection> inspect(String name) {
+        return inspect(InspectQuery.newBuilder().setName(name));
+    }
+
+    Supplier<Inspection> inspect(long id) {
+        return inspect(InspectQuery.newBuilder().setObject(id));
+    }
+
+    private Supplier<Inspection> inspect(InspectQuery.Builder query) {
+        Supplier<Answer> answer = begin(Query.newBuilder().setInspect(query));
+        return () -> answer.get().getInspection();
+    }
+
+    int maxValueBytes() {
+        return raw.maxValueBytes();
     }
 
     /** Sends a command. The result blocks until it has the reply. */

@@ -9,8 +9,11 @@ import com.google.protobuf.ByteString;
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.queue.QueueOptions;
+import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Query;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -192,8 +196,55 @@ class DumpAndLoadTest {
         load(text, "");
 
         assertThat(load(text, "").errors()).contains("line 1: 'twice' exists", "Nothing was loaded");
-        assertThat(load(text, " --merge").errors()).contains("line 3: the queue is full", "A part was loaded");
-        assertThat(run("queue size twice").out()).isEqualTo("3\n");
+        assertThat(load(text, " --merge").errors()).contains("line 3: the queue is full", "Nothing was loaded");
+        assertThat(run("queue size twice").out()).isEqualTo("2\n");
+    }
+
+    @Test
+    void fullQueue_movesWithItsDelivery_andKeepsItsBound() throws Exception {
+        QueueOptions bounded = QueueOptions.DEFAULT.maxsize(2);
+        SharedQueue<String> queue = client.queue("full/q", String.class, bounded);
+        queue.put("a");
+        queue.receive();
+        queue.putAll(List.of("b", "c"));
+
+        copy("full/");
+
+        SharedQueue<String> copied = client.queue("copy/full/q", String.class, bounded);
+        assertThat(copied.offer("d")).isFalse();
+        assertThat(copied.toArray()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void replace_givesTheStateOfTheDump_inTheOpenObjects() throws IOException {
+        try (InputStream sample = Objects.requireNonNull(getClass().getResourceAsStream("all.jsonl"))) {
+            String text = new String(sample.readAllBytes(), UTF_8).replace("all/", "again/");
+            assertThat(load(text, " --replace").errors()).isEmpty();
+            SharedList<Object> list = client.list("again/list");
+            list.add("extra");
+            client.dict("again/dict").put("extra", 1);
+            client.set("again/set").add("extra");
+            client.namespace("again/namespace").set("extra", 1);
+
+            assertThat(load(text, " --replace").errors()).isEmpty();
+
+            assertThat(run("dump again/").out().replaceAll("~\\d+", "~")).isEqualTo(text);
+            assertThat(list.size()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void manyLines_shareCommands_andMergeOverLargeValues() throws IOException {
+        SharedDict<Object, Object> dict = client.dict("batched");
+        IntStream.range(0, 10).forEach(key -> dict.put(key, "x".repeat(1_000_000)));
+        long before = client.transaction().commit().revision();
+        String lines = IntStream.range(0, 5_000).mapToObj("{\"key\":%d,\"value\":1}\n"::formatted).collect(Collectors.joining());
+
+        assertThat(load("{\"object\":\"batched\",\"parameters\":{\"dict\":{}}}\n" + lines, " --merge").errors()).isEmpty();
+
+        assertThat(client.transaction().commit().revision() - before).isLessThan(500);
+        assertThat(dict.keySet().toArray()).isEqualTo(LongStream.range(0, 5_000).boxed().toArray());
+        assertThat(dict.get(0)).isEqualTo(1L);
     }
 
     @ParameterizedTest
@@ -207,6 +258,10 @@ class DumpAndLoadTest {
             {"key":1,"value":1e400}            | would become Infinity
             {"key":1,"value":"\\ud800"}        | whole characters
             {"key":1,"value":{"$object":"~1"}} | is not declared
+            {"key":{"$real":"NaN"},"value":1}  | line 3: a key cannot be
+            {"object":"bad","parameters":{"dict":{}}} | line 3: 'bad' exists
+            {"object":"","parameters":{"dict":{}}}    | is not a name
+            {"object":"x","parameters":{"array":{}}}  | is not a typecode
             {"key":1,"value":{"$date":1}}      | is not a type
             """)
     void damagedFile_changesNothing(String line, String cause) throws IOException {

@@ -112,7 +112,43 @@ public final class TextInput {
         if (text.indexOf(0) >= 0) { // UTF-16 without a mark is often valid UTF-8
             throw new CharacterCodingException();
         }
-        return text.replaceFirst("\\A\\uFEFF+", "");
+        return text.startsWith("\uFEFF") ? text.replaceFirst("\\A\\uFEFF+", "") : text;
+    }
+
+    /** The lines of a long input, which end with a line feed. Unlike {@link #line}, it reads ahead. Not thread-safe. */
+    public static final class Lines {
+        private final Reader reader;
+        private final int limit;
+        private final char[] buffer = new char[8_192];
+        private String block = "";
+        private int position;
+
+        /** Begins to read lines of at most {@code limit} characters. */
+        public Lines(InputStream source, int limit) throws IOException {
+            this.reader = reader(source);
+            this.limit = limit;
+        }
+
+        /** Returns the next line; empty at the end of the input. */
+        public Optional<String> next() throws IOException {
+            StringBuilder line = new StringBuilder();
+            while (true) {
+                int end = block.indexOf('\n', position);
+                if (line.append(block.substring(position, end < 0 ? block.length() : end)).length() > limit) {
+                    throw new TooLargeException(limit);
+                }
+                position = end + 1;
+                if (end >= 0 || !readBlock()) {
+                    return end < 0 && line.isEmpty() ? Optional.empty() : Optional.of(checked(line.toString()));
+                }
+            }
+        }
+
+        private boolean readBlock() throws IOException {
+            int count = reader.read(buffer);
+            block = new String(buffer, 0, Math.max(0, count));
+            return count >= 0;
+        }
     }
 
     private static final class TooLargeException extends IOException {

@@ -33,15 +33,17 @@ public final class RawRequests {
         return () -> pending.awaitUninterruptibly().reply().toByteArray();
     }
 
-    /** Sends a query, and blocks until it has the answer. */
-    public byte[] ask(byte[] bytes) throws IOException {
+    /** Sends a query. The result blocks until it has the answer. */
+    public Supplier<byte[]> ask(byte[] bytes) throws IOException {
         Query.Builder query = Query.newBuilder().mergeFrom(bytes);
         PendingRequest pending =
                 query.getCursor() == 0 ? PendingRequest.query(query) : PendingRequest.cursorQuery(query);
-        return executor.session()
-                .submit(pending, false)
-                .awaitUninterruptibly()
-                .answer()
-                .toByteArray();
+        PendingRequest sent = executor.session().submit(pending, false);
+        return () -> sent.awaitUninterruptibly().answer().toByteArray();
+    }
+
+    /** Returns the cluster's limit for the size of a value. */
+    public int maxValueBytes() {
+        return executor.limits().maxValueBytes();
     }
 }

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.cli.dump;
+
+import io.holdfast.protocol.v1.Opened;
+import io.holdfast.protocol.v1.Parameters;
+import java.util.function.Supplier;
+
+/** The receiver of the lines of a dump. {@link #open} runs ahead of the other methods, which follow the lines. */
+interface Pass {
+    /** Sends the requests that open an object. The result blocks until it has their answers. */
+    Supplier<Opened> open(String label, Parameters parameters, long ttlNanos);
+
+    /** Handles the first line of an object that later lines refer to. */
+    void declare(Target object, long ttlNanos);
+
+    /** Begins a container. */
+    void begin(Target container, long ttlNanos, long line);
+
+    /** Adds to the container that has begun last. */
+    void add(Target container, Content content, long line);
+
+    /** Ends a dump, and waits for all requests. */
+    void end();
+}
