@@ -50,9 +50,9 @@ import org.jspecify.annotations.Nullable;
  * </table>
  *
  * <p><b>Type arguments.</b> A component that is declared as {@code Box<Integer>} returns with an Integer. The codec of
- * {@code Box.class} does not know the type argument, and would return a Long. It refuses such a value, unless the value
- * as a whole returns equal. The same applies to an empty Optional within a collection, which would return as null. The
- * keys of a dict and the values that a method only searches for are not refused.
+ * {@code Box.class} does not know the type argument, and would return a Long. It logs a warning, or refuses the value
+ * with {@link StandardCodec#refusingChanges}. An empty Optional within a collection would return as null, and is always
+ * refused. The keys of a dict and the values that a method only searches for are not refused.
  *
  * <p>Places that are declared as Object, as {@code ?}, or as a raw List, Collection or Map return the general types of
  * {@link StandardCodec}. A type argument that is a class of lists or maps, such as ArrayList, returns as an equal List

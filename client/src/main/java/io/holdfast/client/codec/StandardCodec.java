@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So are BigDecimal, URI, Optional and the other values of {@code java.time}, with {@code jdk:} and the simple name
  * of the class, and arrays other than {@code byte[]}, with {@code jdk-array:} and {@link Class#getName}. The content of
- * an Optional and the elements of an array have the form of this codec. A generic record or an Optional is refused if
- * its content would be decoded as another type, such as an Integer. A codec that is registered with {@link #with} takes
+ * an Optional and the elements of an array have the form of this codec. The content of a generic record or an Optional
+ * may be decoded as another type; see {@link #refusingChanges}. A codec that is registered with {@link #with} takes
  * precedence for all of these.
  *
  * <p><b>Security.</b> To decode a record or an enum, the codec loads the class with the encoded name and calls its
@@ -57,6 +57,15 @@ public interface StandardCodec extends Codec<@Nullable Object> {
 
     /** Returns this codec with the restriction that it decodes no other records and enums than these. */
     StandardCodec readingOnly(Class<?>... classes);
+
+    /**
+     * Returns this codec with a check of each value that it stores. If an unknown type argument would make the value
+     * return unequal, as a {@code Box<Integer>} returns with a Long, the write throws {@link IllegalArgumentException}.
+     * Without the check, the codec stores the value, and logs one warning for each class that changes.
+     */
+    default StandardCodec refusingChanges() {
+        throw new UnsupportedOperationException("refusingChanges");
+    }
 
     /**
      * Returns the codec for values of one type.

@@ -9,7 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Codec of a value that is declared with a type variable or a wildcard.
@@ -19,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * not fit the argument is decoded as the standard codec decodes it.
  */
 final class ArgumentCodec implements ValueCodec<@Nullable Object> {
+    private static final Logger LOG = LoggerFactory.getLogger(ArgumentCodec.class);
+
+    /** The names of the classes that have caused a warning. The classes of the program bound it. */
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
     /** The scalars that the standard codec decodes as another class. */
     private static final Set<Class<?>> WIDENED =
             Set.of(Byte.class, Short.class, Integer.class, BigInteger.class, Float.class, Character.class);
@@ -52,10 +60,7 @@ final class ArgumentCodec implements ValueCodec<@Nullable Object> {
             return standard.encode(value, depth);
         }
         if (standard.isStrict() && changesItsType(value)) {
-            throw new RoundTrip.ChangedPart("A " + value.getClass().getName() + " would be read as another type, "
-                    + "because it is declared with a type variable or a wildcard that the codec knows as "
-                    + type.raw().getName() + ". Store it in a record that names the type, as in record "
-                    + "Job(Box<Integer> tries, Box<Set<String>> tags), or use a Long, Double, String, List or Map.");
+            reportChange(value.getClass().getName());
         }
         if (value instanceof List<?> list) {
             return new CollectionCodecs.OfList<@Nullable Object>(content(0))
@@ -69,6 +74,22 @@ final class ArgumentCodec implements ValueCodec<@Nullable Object> {
             return maps().encode((Map<@Nullable Object, @Nullable Object>) map, depth);
         }
         return standard.encodeByClass(value, type, depth);
+    }
+
+    private void reportChange(String className) {
+        if (standard.refusesChanges()) {
+            throw new RoundTrip.ChangedPart(change(className));
+        }
+        if (REPORTED.add(className)) {
+            LOG.warn("stored value changes its type: {}", change(className));
+        }
+    }
+
+    private String change(String className) {
+        return "A " + className + " would be read as another type, "
+                + "because it is declared with a type variable or a wildcard that the codec knows as "
+                + type.raw().getName() + ". Store it in a record that names the type, as in record "
+                + "Job(Box<Integer> tries, Box<Set<String>> tags), or use a Long, Double, String, List or Map.";
     }
 
     private ValueCodec<Map<@Nullable Object, @Nullable Object>> maps() {

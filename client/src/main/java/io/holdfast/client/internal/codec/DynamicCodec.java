@@ -44,6 +44,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     private final @Nullable Set<Class<?>> readable;
     private final @Nullable ReferenceResolver references;
     private final ClassFinder finder;
+    private final boolean refusesChanges;
     private final TypedCodecs types = new TypedCodecs(this);
     private final DynamicCodec strict;
 
@@ -52,11 +53,12 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     private DynamicCodec(
             Map<String, Registered> registered,
             @Nullable Set<Class<?>> readable,
-            @Nullable ReferenceResolver references, ClassFinder finder) {
+            @Nullable ReferenceResolver references, ClassFinder finder, boolean refusesChanges) {
         this.registered = registered;
         this.readable = readable;
         this.references = references;
         this.finder = finder;
+this.refusesChanges = refusesChanges;
         this.strict = new DynamicCodec(this);
     }
 
@@ -66,12 +68,13 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         this.readable = lenient.readable;
         this.references = lenient.references;
         this.finder = lenient.finder;
+this.refusesChanges = lenient.refusesChanges;
         this.strict = this;
     }
 
     /** Returns a new codec that does not decode references. */
     public static DynamicCodec plain() {
-        return new DynamicCodec(Map.of(), null, null, new ClassFinder().withCaller());
+        return new DynamicCodec(Map.of(), null, null, new ClassFinder().withCaller(), false);
     }
 
     @Override
@@ -92,7 +95,7 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         Map<String, Registered> more = new LinkedHashMap<>(registered);
         more.remove(name); // the class is encoded with the name that was registered last
         more.put(name, new Registered(type, new MappedCodec<>(codec.get(), type::cast, read -> read)));
-        return new DynamicCodec(Collections.unmodifiableMap(more), readable, references, finder);
+        return new DynamicCodec(Collections.unmodifiableMap(more), readable, references, finder, refusesChanges);
     }
 
     @Override
@@ -100,12 +103,21 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
         Arrays.stream(classes).forEach(type -> finder.add(type.getClassLoader()));
         Set<Class<?>> current =
                 Arrays.stream(classes).map(FormerTypes::current).collect(Collectors.toUnmodifiableSet());
-        return new DynamicCodec(registered, current, references, finder);
+        return new DynamicCodec(registered, current, references, finder, refusesChanges);
+    }
+
+    @Override
+    public DynamicCodec refusingChanges() {
+        return new DynamicCodec(registered, readable, references, finder, true);
+    }
+
+    boolean refusesChanges() {
+        return refusesChanges;
     }
 
     /** Returns this codec with support for references to shared objects. */
     public DynamicCodec boundTo(ReferenceResolver client) {
-        return new DynamicCodec(registered, readable, client, finder.withCaller());
+        return new DynamicCodec(registered, readable, client, finder.withCaller(), refusesChanges);
     }
 
     @Override

@@ -146,7 +146,7 @@ class CodecPropertiesTest {
 
     @SuppressWarnings("unchecked") // each codec gets values of its type
     private static Codec<Object> typed(Class<?> type) {
-        return (Codec<Object>) Codecs.of(type);
+        return (Codec<Object>) Codecs.standard().refusingChanges().typed(type);
     }
 
     private static Object random(Class<?> type, int seed, int style) {
@@ -252,7 +252,7 @@ class CodecPropertiesTest {
     void unknownTypeArgument_returnsEqual_orIsRefused() {
         List<Class<?>> changed = List.of(Byte.class, Short.class, Integer.class, Float.class, Character.class);
         List<Class<?>> kept = List.of(Long.class, Double.class, String.class, UUID.class, URI.class, Boxes.class);
-        for (Codec<Object> codec : List.of(typed(Box.class), Codecs.standard().objects())) {
+        for (Codec<Object> codec : List.of(typed(Box.class), Codecs.standard().refusingChanges().objects())) {
             for (int seed = 0; seed < 10; seed++) {
                 for (Class<?> type : changed) {
                     Object value = random(type, seed, 0);
@@ -265,6 +265,11 @@ class CodecPropertiesTest {
                 }
             }
         }
+    }
+
+    @Test
+    void unknownTypeArgument_byDefault_returnsAsTheGeneralType() {
+        assertThat(again(Codecs.standard().objects(), new Box<>(1))).isEqualTo(new Box<>(1L));
     }
 
     private static void assertRefused(Codec<Object> codec, Object value, String reason) {
@@ -291,7 +296,7 @@ class CodecPropertiesTest {
                         new Box<>(BigInteger.ONE), "read as another type")
                 .forEach((value, reason) -> assertRefused(typed(value.getClass()), value, reason));
         assertRefused(typed(Object[].class), new String[] {"a"}, "exactly the declared type");
-        assertRefused(Codecs.standard().objects(), new ArrayList<?>[] {new ArrayList<>()}, "read as another type");
+        assertRefused(Codecs.standard().refusingChanges().objects(), new ArrayList<?>[] {new ArrayList<>()}, "read as another type");
         assertRefused(typed(BigDecimal.class), new BigDecimal("9".repeat(10_001)), "the limit is 10000");
     }
 
@@ -344,8 +349,8 @@ class CodecPropertiesTest {
         for (int i = 0; i < 100_000; i++) {
             chain = Optional.of(chain);
         }
-        assertRefused(Codecs.standard().objects(), array, "levels deep");
-        assertRefused(Codecs.standard().objects(), chain, "levels deep");
+        assertRefused(Codecs.standard().refusingChanges().objects(), array, "levels deep");
+        assertRefused(Codecs.standard().refusingChanges().objects(), chain, "levels deep");
     }
 
     @Test

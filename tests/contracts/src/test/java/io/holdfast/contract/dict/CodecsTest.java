@@ -153,8 +153,8 @@ class CodecsTest {
     }
 
     @Test
-    void unknownTypeArgument_isRefusedByEachWrite() {
-        HoldfastClient client = shared.client();
+    void unknownTypeArgument_isRefusedByEachWrite_onRequest() {
+        try (HoldfastClient client = shared.cluster().connect(builder -> builder.codec(Codecs.standard().refusingChanges()))) {
         Box<Integer> box = new Box<>(1);
         List<Runnable> writes = List.of(
                 () -> client.newDict().put("key", box),
@@ -166,6 +166,7 @@ class CodecsTest {
                 .allSatisfy(write -> assertThatThrownBy(write::run)
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("read as another type"));
+}
     }
 
     @Test
