@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 /** Checks a dump against the rules and the state of the cluster, and changes nothing. */
 final class CheckPass implements Pass {
     /** Stands for an object that the load creates. No object has its id. */
-    private static final Opened NEW = Opened.newBuilder().setObject(-1).setCreated(true).build();
+    private static final Opened NEW =
+            Opened.newBuilder().setObject(-1).setCreated(true).build();
 
     private final RawSession requests;
     private final Load.Existing existing;
@@ -58,7 +59,9 @@ final class CheckPass implements Pass {
         Supplier<Inspection> inspection = requests.inspect(label);
         return () -> {
             try {
-                return Opened.newBuilder().setObject(inspection.get().getObject()).build();
+                return Opened.newBuilder()
+                        .setObject(inspection.get().getObject())
+                        .build();
             } catch (NoSuchObjectException e) {
                 return NEW;
             }
@@ -78,7 +81,11 @@ final class CheckPass implements Pass {
     private void checkCreation(Target object) {
         if (!Target.isAnonymous(object.label)) {
             Command.Builder command = Command.newBuilder();
-            command.getOpenBuilder().setName(object.label).setTtlNanos(0).getParametersBuilder().getDictBuilder();
+            command.getOpenBuilder()
+                    .setName(object.label)
+                    .setTtlNanos(0)
+                    .getParametersBuilder()
+                    .getDictBuilder();
             Supplier<Reply> reply = requests.send(command.build());
             window.add(object.line, object.line, 0, () -> {
                 try {
@@ -94,7 +101,10 @@ final class CheckPass implements Pass {
     private void checkParameters(Target object) {
         Command.Builder command = Command.newBuilder();
         command.getOpenBuilder().setName(object.label).setParameters(object.parameters);
-        window.add(object.line, object.line, 0, requests.send(command.build())::get);
+        Supplier<Reply> reply = requests.send(command.build());
+        window.add(object.line, object.line, 0, () -> {
+            Reply unused = reply.get();
+        });
     }
 
     @Override
@@ -120,7 +130,8 @@ final class CheckPass implements Pass {
                 && found.hasQueue()
                 && (isShutDown(found)
                         || deadLetter != container.parameters.getQueue().getDeadLetter()
-                        || (deadLetter != 0 && isShutDown(requests.inspect(deadLetter).get())))) {
+                        || (deadLetter != 0
+                                && isShutDown(requests.inspect(deadLetter).get())))) {
             obsolete.add(container.label);
             if (obsolete.size() > Dump.REFERRED) {
                 throw new IllegalArgumentException("more than " + Dump.REFERRED + " queues must be deleted first");

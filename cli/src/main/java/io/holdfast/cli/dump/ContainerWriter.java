@@ -75,11 +75,19 @@ final class ContainerWriter {
         String after = "";
         do {
             Query.Builder query = Query.newBuilder();
-            query.getNamespaceBuilder().setObject(container.id()).getPageBuilder().setAfter(after).setLimit(ContentLines.PAGE).setNamesOnly(true);
+            query.getNamespaceBuilder()
+                    .setObject(container.id())
+                    .getPageBuilder()
+                    .setAfter(after)
+                    .setLimit(ContentLines.PAGE)
+                    .setNamesOnly(true);
             NamespaceAttributes page = requests.ask(query).getNamespace().getAttributes();
             page.getAttributesList().forEach(each -> {
                 Command.Builder command = Command.newBuilder();
-                command.getNamespaceBuilder().setObject(container.id()).getDeleteBuilder().setName(each.getName());
+                command.getNamespaceBuilder()
+                        .setObject(container.id())
+                        .getDeleteBuilder()
+                        .setName(each.getName());
                 send(command);
             });
             after = page.getNext();
@@ -119,7 +127,11 @@ final class ContainerWriter {
     private void sendAlone(Content content) {
         Command.Builder command = Command.newBuilder();
         if (content instanceof Content.Entry each) {
-            command.getNamespaceBuilder().setObject(container.id()).getSetBuilder().setName(each.entry().getKey().getText()).setValue(each.entry().getValue());
+            command.getNamespaceBuilder()
+                    .setObject(container.id())
+                    .getSetBuilder()
+                    .setName(each.entry().getKey().getText())
+                    .setValue(each.entry().getValue());
         } else if (content instanceof Content.Element each) {
             command.getValueBuilder().setObject(container.id()).getSetBuilder().setValue(each.value());
         } else if (content instanceof Content.Range range) {
@@ -127,7 +139,11 @@ final class ContainerWriter {
                 return;
             }
             zeroFrom = Math.max(zeroFrom, range.end());
-            command.getArrayBuilder().setObject(container.id()).getSetRangeBuilder().setCells(range.cells()).setSlice(Slice.newBuilder().setStart(range.index()).setStop(range.end()));
+            command.getArrayBuilder()
+                    .setObject(container.id())
+                    .getSetRangeBuilder()
+                    .setCells(range.cells())
+                    .setSlice(Slice.newBuilder().setStart(range.index()).setStop(range.end()));
         } else {
             command.getQueueBuilder().setObject(container.id()).getShutdownBuilder();
         }
@@ -142,11 +158,20 @@ final class ContainerWriter {
         if (parameters.hasSet()) {
             command.getSetBuilder().setObject(container.id()).getUpdateBuilder().addAllAdd(values);
         } else if (parameters.hasList()) {
-            command.getListBuilder().setObject(container.id()).getExtendBuilder().addAllValues(values);
+            command.getListBuilder()
+                    .setObject(container.id())
+                    .getExtendBuilder()
+                    .addAllValues(values);
         } else {
             items += values.size();
             long maxsize = parameters.getQueue().getMaxsize();
-            command.getQueueBuilder().setObject(container.id()).getPutBuilder().addAllValues(values).setDelayNanos(nanos).setTimeoutNanos(0).setBeyondMaxsize(maxsize > 0 && items > maxsize);
+            command.getQueueBuilder()
+                    .setObject(container.id())
+                    .getPutBuilder()
+                    .addAllValues(values)
+                    .setDelayNanos(nanos)
+                    .setTimeoutNanos(0)
+                    .setBeyondMaxsize(maxsize > 0 && items > maxsize);
         }
         send(command);
     }
@@ -165,7 +190,10 @@ final class ContainerWriter {
     /** Sends entries, and returns the wait for them. If they replace too large values, it sends each half. */
     private Runnable update(List<MapEntry> batch, long ttlNanos) {
         Command.Builder command = Command.newBuilder();
-        DictUpdate.Builder update = command.getDictBuilder().setObject(container.id()).getUpdateBuilder().addAllEntries(batch);
+        DictUpdate.Builder update = command.getDictBuilder()
+                .setObject(container.id())
+                .getUpdateBuilder()
+                .addAllEntries(batch);
         if (ttlNanos != 0) {
             update.setTtlNanos(ttlNanos);
         }

@@ -32,14 +32,24 @@ sealed interface Content {
         return switch (container.parameters.getKindCase()) {
             case VALUE, SET, LIST -> new Element(values.read(fields.take("value")), 0);
             case DICT -> new Entry(values.entry(fields), fields.nanos("ttl"));
-            case NAMESPACE -> new Entry(MapEntry.newBuilder().setKey(values.read(fields.text("key"))).setValue(values.read(fields.take("value"))).build(), 0);
-            case QUEUE -> fields.has("shutdown") && fields.flag("shutdown")
-                    ? new Shutdown()
-                    : new Element(values.read(fields.take("value")), fields.nanos("delay"));
+            case NAMESPACE ->
+                new Entry(
+                        MapEntry.newBuilder()
+                                .setKey(values.read(fields.text("key")))
+                                .setValue(values.read(fields.take("value")))
+                                .build(),
+                        0);
+            case QUEUE ->
+                fields.has("shutdown") && fields.flag("shutdown")
+                        ? new Shutdown()
+                        : new Element(values.read(fields.take("value")), fields.nanos("delay"));
             case ARRAY -> {
                 long index = fields.number("index");
                 List<?> cells = fields.list("cells");
-                yield new Range(index, index + cells.size(), values.cells(container.parameters.getArray().getTypecode(), cells));
+                yield new Range(
+                        index,
+                        index + cells.size(),
+                        values.cells(container.parameters.getArray().getTypecode(), cells));
             }
             default -> throw Fields.wrong(container.label, "a container");
         };

@@ -155,7 +155,8 @@ public final class Dump {
         chain--;
         declared.put(id, label(object));
         if (object.getKind() == Kind.KIND_UNSPECIFIED) {
-            warn.accept("left out object " + id + ", which is referred to, but which this user may not read; an empty object takes its place");
+            warn.accept("left out object " + id
+                    + ", which is referred to, but which this user may not read; an empty object takes its place");
         } else if (object.getName().isEmpty() && CONTAINERS.contains(object.getKind())) {
             nested.add(id);
         } else if (object.getName().isEmpty()) {
@@ -179,7 +180,8 @@ public final class Dump {
             parameters.getConditionBuilder().clearLock();
         }
         if (parameters.getQueue().getDeadLetter() != 0) {
-            line.put("dead_letter", declare(parameters.getQueue().getDeadLetter(), Parameters.Builder::getQueueBuilder));
+            line.put(
+                    "dead_letter", declare(parameters.getQueue().getDeadLetter(), Parameters.Builder::getQueueBuilder));
             parameters.getQueueBuilder().clearDeadLetter();
         }
         if (parameters.hasAttachment()) {

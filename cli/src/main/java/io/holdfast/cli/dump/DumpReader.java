@@ -57,7 +57,7 @@ final class DumpReader {
 
     private void lines(TextInput.Lines lines) throws IOException {
         boolean isEmpty = true;
-        for (Optional<String> text; (text = lines.next()).isPresent(); line++) {
+        for (Optional<String> text = lines.next(); text.isPresent(); line++, text = lines.next()) {
             if (!text.get().isBlank()) {
                 apply(new Fields(Json.read(text.get())));
                 isEmpty = false;

@@ -54,8 +54,7 @@ public final class Load {
         try {
             return new DumpReader(pass).read(in);
         } catch (LineException e) {
-            String state = write.hasWritten() ? "A part was loaded, and stays."
-                    : "Nothing was loaded.";
+            String state = write.hasWritten() ? "A part was loaded, and stays." : "Nothing was loaded.";
             throw new CommandFailedException(source + ", " + e.getMessage() + ". " + state, e);
         }
     }

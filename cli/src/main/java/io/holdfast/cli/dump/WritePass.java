@@ -126,7 +126,9 @@ final class WritePass implements Pass {
     /** Sets the TTL, or removes it if it is 0, provided that the user may do so. */
     private void setTtl(Target object, long nanos) {
         ExpireObject.Builder expire = ExpireObject.newBuilder().setName(object.label);
-        Supplier<Reply> reply = requests.send(Command.newBuilder().setExpire(nanos == 0 ? expire : expire.setTtlNanos(nanos)).build());
+        Supplier<Reply> reply = requests.send(Command.newBuilder()
+                .setExpire(nanos == 0 ? expire : expire.setTtlNanos(nanos))
+                .build());
         window.add(object.line, object.line, 0, () -> {
             try {
                 Reply unused = reply.get();

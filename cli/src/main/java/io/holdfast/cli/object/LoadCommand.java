@@ -29,6 +29,8 @@ import picocli.CommandLine.Parameters;
             "It is not atomic. The whole input is checked before the first change."
         })
 public final class LoadCommand extends SessionSubcommand {
+    private static final int BLOCK_BYTES = 1 << 16;
+
     @Parameters(paramLabel = "FILE", description = "The dump, or - for standard input.")
     private Path file = Path.of("");
 
@@ -38,7 +40,9 @@ public final class LoadCommand extends SessionSubcommand {
                     "Writes into existing containers: overwrites keys, values and cells, and appends to lists and queues. Default: such a container is an error.")
     private boolean merges;
 
-    @Option(names = "--replace", description = "Replaces the contents of existing containers, so that a repeated load gives the same state.")
+    @Option(
+            names = "--replace",
+            description = "Replaces the contents of existing containers, so that a repeated load gives the same state.")
     private boolean replaces;
 
     @Override
@@ -74,20 +78,26 @@ public final class LoadCommand extends SessionSubcommand {
     private long loadPipe(Load load, InputStream pipe) throws IOException {
         FileChannel copy;
         try {
-            copy = FileChannel.open(Files.createTempFile("holdfast-load", null), StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+            copy = FileChannel.open(
+                    Files.createTempFile("holdfast-load", null),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
         } catch (IOException e) {
             return loadUnchecked(load, pipe, e);
         }
         try (copy) {
-            for (byte[] block; (block = pipe.readNBytes(1 << 16)).length > 0; ) {
+            for (byte[] block = pipe.readNBytes(BLOCK_BYTES); block.length > 0; block = pipe.readNBytes(BLOCK_BYTES)) {
                 ByteBuffer left = ByteBuffer.wrap(block);
                 try {
                     while (left.hasRemaining()) {
                         copy.write(left);
                     }
                 } catch (IOException e) {
-                    InputStream rest = new SequenceInputStream(new ByteArrayInputStream(block, left.position(), left.remaining()), pipe);
-                    return loadUnchecked(load, new SequenceInputStream(Channels.newInputStream(copy.position(0)), rest), e);
+                    InputStream rest = new SequenceInputStream(
+                            new ByteArrayInputStream(block, left.position(), left.remaining()), pipe);
+                    return loadUnchecked(
+                            load, new SequenceInputStream(Channels.newInputStream(copy.position(0)), rest), e);
                 }
             }
             return load.checkAndWrite(copy);

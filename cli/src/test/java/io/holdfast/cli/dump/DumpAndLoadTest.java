@@ -238,12 +238,17 @@ class DumpAndLoadTest {
         SharedDict<Object, Object> dict = client.dict("batched");
         IntStream.range(0, 10).forEach(key -> dict.put(key, "x".repeat(1_000_000)));
         long before = client.transaction().commit().revision();
-        String lines = IntStream.range(0, 5_000).mapToObj("{\"key\":%d,\"value\":1}\n"::formatted).collect(Collectors.joining());
+        String lines = IntStream.range(0, 5_000)
+                .mapToObj("{\"key\":%d,\"value\":1}\n"::formatted)
+                .collect(Collectors.joining());
 
-        assertThat(load("{\"object\":\"batched\",\"parameters\":{\"dict\":{}}}\n" + lines, " --merge").errors()).isEmpty();
+        assertThat(load("{\"object\":\"batched\",\"parameters\":{\"dict\":{}}}\n" + lines, " --merge")
+                        .errors())
+                .isEmpty();
 
         assertThat(client.transaction().commit().revision() - before).isLessThan(500);
-        assertThat(dict.keySet().toArray()).isEqualTo(LongStream.range(0, 5_000).boxed().toArray());
+        assertThat(dict.keySet().toArray())
+                .isEqualTo(LongStream.range(0, 5_000).boxed().toArray());
         assertThat(dict.get(0)).isEqualTo(1L);
     }
 

@@ -47,7 +47,13 @@ class DumpRightsTest {
         HoldfastClient before = holdfast.connect();
         before.withTtl(Duration.ofHours(1)).dict("ann/old/d").putAll(Map.of("own", 1, "foreign", before.list("bob")));
         before.list("inbox").add("secret");
-        Stream.of("role add ann", "grant add ann read,write,create --prefix ann/", "grant add ann write --prefix inbox", "user add ann --role ann", "user add root --certificate CN=root").forEach(line -> run(line, 0));
+        Stream.of(
+                        "role add ann",
+                        "grant add ann read,write,create --prefix ann/",
+                        "grant add ann write --prefix inbox",
+                        "user add ann --role ann",
+                        "user add root --certificate CN=root")
+                .forEach(line -> run(line, 0));
         Path token = Files.writeString(folder.resolve("token"), run("token add ann --ttl 1h", 0));
         String asAnn = " --token-file " + token;
         Path root = Files.writeString(folder.resolve("root"), run("token add root --ttl 1h", 0));

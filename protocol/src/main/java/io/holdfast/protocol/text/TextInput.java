@@ -134,7 +134,9 @@ public final class TextInput {
             StringBuilder line = new StringBuilder();
             while (true) {
                 int end = block.indexOf('\n', position);
-                if (line.append(block.substring(position, end < 0 ? block.length() : end)).length() > limit) {
+                if (line.append(block.substring(position, end < 0 ? block.length() : end))
+                                .length()
+                        > limit) {
                     throw new TooLargeException(limit);
                 }
                 position = end + 1;

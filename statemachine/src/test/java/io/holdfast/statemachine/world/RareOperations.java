@@ -71,7 +71,8 @@ public final class RareOperations {
             done(dict + " replace { key { integer: 1 } value " + list + expected + " } }");
             done(dict + " remove { key { integer: 1 }" + expected + " } }");
             done(value + " compare_and_set { update " + list + expected + " } }");
-            Reply reply = done("transaction { conditions { comparison { exact: true operand " + read + " query { " + value + " get {} } } } } }");
+            Reply reply = done("transaction { conditions { comparison { exact: true operand " + read + " query { "
+                    + value + " get {} } } } } }");
             assertThat(reply.getTransaction().getSucceeded()).isEqualTo(read.equals(list));
         }
     }

@@ -284,10 +284,11 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
 
     private Iterator<T> cells(BiFunction<Integer, Integer, List<T>> range) {
         record Page<C>(List<C> cells, int end) {}
-        return new PageIterator<Page<T>, T>(new Page<>(List.of(), 0), Page::cells, page -> page.end() == length, last -> {
-            int end = last.end() + Math.min(Limits.PAGE_ROWS, length - last.end());
-            return new Page<>(range.apply(last.end(), end), end);
-        });
+        return new PageIterator<Page<T>, T>(
+                new Page<>(List.of(), 0), Page::cells, page -> page.end() == length, last -> {
+                    int end = last.end() + Math.min(Limits.PAGE_ROWS, length - last.end());
+                    return new Page<>(range.apply(last.end(), end), end);
+                });
     }
 
     /**
@@ -298,7 +299,8 @@ public final class RemoteArray<T> extends RemoteObject<ArrayInfo> implements Sha
             return work.apply(read().iterator());
         }
         return executor.reads()
-                .inOneInstant(cursor -> work.apply(cells((from, to) -> ranges.read(cursor, RemoteArrayView.slice(from, to), format))));
+                .inOneInstant(cursor ->
+                        work.apply(cells((from, to) -> ranges.read(cursor, RemoteArrayView.slice(from, to), format))));
     }
 
     @Override

@@ -27,9 +27,8 @@ record BarrierRequests(ObjectRef object, boolean hasAction, CommandExecutor exec
 
     /** Returns the command to arrive. Its result is null after a timeout. */
     WaitCommand<@Nullable BarrierArrival> arrive(long timeoutNanos) {
-        BarrierWait.Builder wait = BarrierWait.newBuilder()
-                .setOwnerTag(Owner.currentTag())
-                .setHasAction(hasAction);
+        BarrierWait.Builder wait =
+                BarrierWait.newBuilder().setOwnerTag(Owner.currentTag()).setHasAction(hasAction);
         return WaitCommand.of(
                         WaitPolicy.TURN,
                         timeoutNanos,

@@ -42,7 +42,8 @@ final class ClassFinder {
             }
         }
         throw new DecodingException(
-                "There is no class " + name + " here. Put it on the class path, or write the values with a typed codec.",
+                "There is no class " + name
+                        + " here. Put it on the class path, or write the values with a typed codec.",
                 first);
     }
 

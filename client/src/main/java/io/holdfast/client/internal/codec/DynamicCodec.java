@@ -53,12 +53,14 @@ public final class DynamicCodec implements StandardCodec, ValueCodec<@Nullable O
     private DynamicCodec(
             Map<String, Registered> registered,
             @Nullable Set<Class<?>> readable,
-            @Nullable ReferenceResolver references, ClassFinder finder, boolean refusesChanges) {
+            @Nullable ReferenceResolver references,
+            ClassFinder finder,
+            boolean refusesChanges) {
         this.registered = registered;
         this.readable = readable;
         this.references = references;
         this.finder = finder;
-this.refusesChanges = refusesChanges;
+        this.refusesChanges = refusesChanges;
         this.strict = new DynamicCodec(this);
     }
 
@@ -68,7 +70,7 @@ this.refusesChanges = refusesChanges;
         this.readable = lenient.readable;
         this.references = lenient.references;
         this.finder = lenient.finder;
-this.refusesChanges = lenient.refusesChanges;
+        this.refusesChanges = lenient.refusesChanges;
         this.strict = this;
     }
 

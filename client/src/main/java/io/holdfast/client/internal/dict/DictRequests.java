@@ -135,7 +135,11 @@ record DictRequests(
 
     /** Reads the first page, and iterates over all entries. {@code asker} queries the cluster or a cursor. */
     PageIterator<DictEntries, MapEntry> entries(Function<TypedQuery<DictEntries>, DictEntries> asker, int firstPage) {
-        return new PageIterator<>(asker.apply(page(null, firstPage)), DictEntries::getEntriesList, page -> page.getNext() == 0, last -> asker.apply(page(last, PageIterator.PAGE)));
+        return new PageIterator<>(
+                asker.apply(page(null, firstPage)),
+                DictEntries::getEntriesList,
+                page -> page.getNext() == 0,
+                last -> asker.apply(page(last, PageIterator.PAGE)));
     }
 
     TypedCommand<@Nullable Void> clear() {

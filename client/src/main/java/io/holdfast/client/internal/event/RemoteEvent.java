@@ -105,8 +105,7 @@ public final class RemoteEvent extends RemoteSignal<EventInfo> implements Shared
 
     @Override
     protected WaitCommand<Boolean> waitCommand(long timeoutNanos) {
-        EventWait.Builder wait =
-                EventWait.newBuilder().setOwnerTag(Owner.currentTag());
+        EventWait.Builder wait = EventWait.newBuilder().setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.SIGNAL,
                 timeoutNanos,

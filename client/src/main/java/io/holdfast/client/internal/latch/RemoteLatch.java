@@ -120,8 +120,7 @@ public final class RemoteLatch extends RemoteSignal<LatchInfo> implements Shared
 
     @Override
     protected WaitCommand<Boolean> waitCommand(long timeoutNanos) {
-        LatchWait.Builder wait =
-                LatchWait.newBuilder().setOwnerTag(Owner.currentTag());
+        LatchWait.Builder wait = LatchWait.newBuilder().setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.SIGNAL,
                 timeoutNanos,

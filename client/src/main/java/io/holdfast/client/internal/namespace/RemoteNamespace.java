@@ -190,7 +190,11 @@ public final class RemoteNamespace extends RemoteObject<NamespaceInfo> implement
                 requests.page("", namesOnly),
                 first -> first.getNext().isEmpty(),
                 first -> reader.apply(first.getAttributesList().iterator()),
-                cursor -> reader.apply(new PageIterator<>(cursor.query(requests.page("", namesOnly)), NamespaceAttributes::getAttributesList, page -> page.getNext().isEmpty(), page -> cursor.query(requests.page(page.getNext(), namesOnly)))));
+                cursor -> reader.apply(new PageIterator<>(
+                        cursor.query(requests.page("", namesOnly)),
+                        NamespaceAttributes::getAttributesList,
+                        page -> page.getNext().isEmpty(),
+                        page -> cursor.query(requests.page(page.getNext(), namesOnly)))));
     }
 
     @Override

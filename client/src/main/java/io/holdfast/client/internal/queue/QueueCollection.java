@@ -234,13 +234,21 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
         return copy;
     }
 
-    private PageIterator<QueueItems, QueueItem> items(Function<TypedQuery<QueueItems>, QueueItems> asker, int firstPage) {
-        return new PageIterator<>(asker.apply(requests.page(0, firstPage, page -> page)), QueueItems::getItemsList, page -> page.getNext() == 0, last -> asker.apply(requests.page(last.getNext(), PAGE_ROWS, page -> page)));
+    private PageIterator<QueueItems, QueueItem> items(
+            Function<TypedQuery<QueueItems>, QueueItems> asker, int firstPage) {
+        return new PageIterator<>(
+                asker.apply(requests.page(0, firstPage, page -> page)),
+                QueueItems::getItemsList,
+                page -> page.getNext() == 0,
+                last -> asker.apply(requests.page(last.getNext(), PAGE_ROWS, page -> page)));
     }
 
     @Override
     public Iterator<E> iterator() {
-        return items(requests.executor()::query, PageIterator.FIRST_PAGE).decoded(item -> codec.decode(item.getValue()), item -> requests.executor().execute(requests.removeItem(item.getId())));
+        return items(requests.executor()::query, PageIterator.FIRST_PAGE)
+                .decoded(
+                        item -> codec.decode(item.getValue()),
+                        item -> requests.executor().execute(requests.removeItem(item.getId())));
     }
 
     @Override

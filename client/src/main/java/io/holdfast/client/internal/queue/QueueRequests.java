@@ -116,10 +116,8 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
      */
     <T extends @Nullable Object> WaitCommand<T> get(
             int max, boolean deliver, long timeoutNanos, T none, BiFunction<List<QueueItem>, Session, T> reader) {
-        QueueGet.Builder get = QueueGet.newBuilder()
-                .setMax(max)
-                .setDeliver(deliver)
-                .setOwnerTag(Owner.currentTag());
+        QueueGet.Builder get =
+                QueueGet.newBuilder().setMax(max).setDeliver(deliver).setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                         WaitPolicy.ITEM,
                         timeoutNanos,
@@ -133,8 +131,7 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
 
     /** Waits until all items are processed. The result is false after a timeout. */
     WaitCommand<Boolean> join(long timeoutNanos) {
-        QueueJoin.Builder join =
-                QueueJoin.newBuilder().setOwnerTag(Owner.currentTag());
+        QueueJoin.Builder join = QueueJoin.newBuilder().setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                 WaitPolicy.SIGNAL,
                 timeoutNanos,

@@ -35,9 +35,8 @@ record SemaphoreRequests(ObjectRef object, boolean owned, CommandExecutor execut
     }
 
     private <T extends @Nullable Object> WaitCommand<T> acquire(int permits, long timeoutNanos, T granted, T timedOut) {
-        SemaphoreAcquire.Builder acquire = SemaphoreAcquire.newBuilder()
-                .setPermits(checked(permits))
-                .setOwnerTag(Owner.currentTag());
+        SemaphoreAcquire.Builder acquire =
+                SemaphoreAcquire.newBuilder().setPermits(checked(permits)).setOwnerTag(Owner.currentTag());
         return WaitCommand.of(
                         WaitPolicy.GRANT,
                         timeoutNanos,

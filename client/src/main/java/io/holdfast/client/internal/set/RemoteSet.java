@@ -222,7 +222,12 @@ public final class RemoteSet<E extends @Nullable Object> extends AbstractSet<E> 
 
     @Override
     public Iterator<E> iterator() {
-        return new PageIterator<>(executor.query(requests.page(0, PageIterator.FIRST_PAGE)), SetElements::getElementsList, page -> page.getNext() == 0, page -> executor.query(requests.page(page.getNext(), SetRequests.PAGE))).<E>decoded(codec::decode, element -> executor.execute(requests.remove(List.of(element))));
+        return new PageIterator<>(
+                        executor.query(requests.page(0, PageIterator.FIRST_PAGE)),
+                        SetElements::getElementsList,
+                        page -> page.getNext() == 0,
+                        page -> executor.query(requests.page(page.getNext(), SetRequests.PAGE)))
+                .<E>decoded(codec::decode, element -> executor.execute(requests.remove(List.of(element))));
     }
 
     @Override

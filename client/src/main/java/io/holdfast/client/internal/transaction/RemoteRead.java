@@ -136,8 +136,9 @@ public final class RemoteRead<T extends @Nullable Object> extends RemoteStep<T> 
     /** Returns the condition that a list still lacks the element that this step reads. */
     Test isStillOutOfBounds() {
         long index = query.getList().getGet().getIndex();
-        Comparison.Builder size =
-                Comparison.newBuilder().setOperator(Operator.AT_MOST).setOperand(integer(index < 0 ? -index - 1 : index));
+        Comparison.Builder size = Comparison.newBuilder()
+                .setOperator(Operator.AT_MOST)
+                .setOperand(integer(index < 0 ? -index - 1 : index));
         size.getQueryBuilder().setList(query.getList().toBuilder().setSize(ListSize.getDefaultInstance()));
         return new Test(this, size.build());
     }

@@ -164,7 +164,9 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
             Value before = executor.query(getQuery());
             T result = function.apply(decode(before));
             Value after = encode(result);
-            if (ExactMatch.write(ExactMatch.isNeededFor(before), exact -> executor.execute(compareAndSetCommand(before, after, exact)))) {
+            if (ExactMatch.write(
+                    ExactMatch.isNeededFor(before),
+                    exact -> executor.execute(compareAndSetCommand(before, after, exact)))) {
                 return result;
             }
         }
@@ -215,7 +217,8 @@ public final class RemoteValue<T> extends RemoteObject<ValueInfo> implements Sha
         return new TypedCommand<>(
                 command(ValueCommand.newBuilder()
                         .setCompareAndSet(ValueCompareAndSet.newBuilder()
-                                .setExpected(expected).setExact(exact)
+                                .setExpected(expected)
+                                .setExact(exact)
                                 .setUpdate(update))),
                 reply -> reply.getDecided());
     }

@@ -23,7 +23,8 @@ class ClassFinderTest {
 
         Application() throws IOException {
             super(PARENT);
-            try (InputStream in = Objects.requireNonNull(Mail.class.getResourceAsStream("ClassFinderTest$Mail.class"))) {
+            try (InputStream in =
+                    Objects.requireNonNull(Mail.class.getResourceAsStream("ClassFinderTest$Mail.class"))) {
                 byte[] code = in.readAllBytes();
                 mail = defineClass(Mail.class.getName(), code, 0, code.length);
             }
@@ -41,8 +42,9 @@ class ClassFinderTest {
     }
 
     private static Class<?> decodedWith(@Nullable ClassLoader loader, DynamicCodec codec) {
-        Value stored = DynamicCodec.plain().encode(new Mail("a"));
-        return with(loader, () -> Objects.requireNonNull(codec.decode(stored))).getClass();
+        Value stored = DynamicCodec.plain().encode(new Mail("a"), 1);
+        return with(loader, () -> Objects.requireNonNull(codec.decode(stored, 1)))
+                .getClass();
     }
 
     @Test

@@ -252,7 +252,8 @@ class CodecPropertiesTest {
     void unknownTypeArgument_returnsEqual_orIsRefused() {
         List<Class<?>> changed = List.of(Byte.class, Short.class, Integer.class, Float.class, Character.class);
         List<Class<?>> kept = List.of(Long.class, Double.class, String.class, UUID.class, URI.class, Boxes.class);
-        for (Codec<Object> codec : List.of(typed(Box.class), Codecs.standard().refusingChanges().objects())) {
+        for (Codec<Object> codec :
+                List.of(typed(Box.class), Codecs.standard().refusingChanges().objects())) {
             for (int seed = 0; seed < 10; seed++) {
                 for (Class<?> type : changed) {
                     Object value = random(type, seed, 0);
@@ -296,7 +297,10 @@ class CodecPropertiesTest {
                         new Box<>(BigInteger.ONE), "read as another type")
                 .forEach((value, reason) -> assertRefused(typed(value.getClass()), value, reason));
         assertRefused(typed(Object[].class), new String[] {"a"}, "exactly the declared type");
-        assertRefused(Codecs.standard().refusingChanges().objects(), new ArrayList<?>[] {new ArrayList<>()}, "read as another type");
+        assertRefused(
+                Codecs.standard().refusingChanges().objects(),
+                new ArrayList<?>[] {new ArrayList<>()},
+                "read as another type");
         assertRefused(typed(BigDecimal.class), new BigDecimal("9".repeat(10_001)), "the limit is 10000");
     }
 

@@ -84,7 +84,9 @@ class SessionLimitsTest {
     @Test
     void bulk_whileTheLimitsAreUnknown_isSplitAsThisReleaseTakesIt_butNotRefused() {
         Value large = Value.newBuilder().setText("x".repeat(1 << 20)).build();
-        assertThat(SessionLimits.UNKNOWN.<Value>batch(10).split(Collections.nCopies(3, large))).extracting(List::size).containsExactly(2, 1);
+        assertThat(SessionLimits.UNKNOWN.<Value>batch(10).split(Collections.nCopies(3, large)))
+                .extracting(List::size)
+                .containsExactly(2, 1);
         SessionLimits.UNKNOWN.checkBulk(10, 3 << 20);
         assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkBulk(10_001, 1))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -94,7 +96,9 @@ class SessionLimitsTest {
     @Test
     void update_whileTheLimitsAreUnknown_isSplitAsThisReleaseTakesIt_butNotRefused() {
         List<Value> keys = Collections.nCopies(2_001, Value.getDefaultInstance());
-        assertThat(SessionLimits.UNKNOWN.<Value>batch(Batch.KEYS).split(keys)).extracting(List::size).containsExactly(2_000, 1);
+        assertThat(SessionLimits.UNKNOWN.<Value>batch(Batch.KEYS).split(keys))
+                .extracting(List::size)
+                .containsExactly(2_000, 1);
         SessionLimits.UNKNOWN.checkUpdate(10, 3 << 20);
         SessionLimits.UNKNOWN.checkUpdate(5_000, 1);
         assertThatThrownBy(() -> SessionLimits.UNKNOWN.checkUpdate(5_001, 1))

@@ -154,19 +154,20 @@ class CodecsTest {
 
     @Test
     void unknownTypeArgument_isRefusedByEachWrite_onRequest() {
-        try (HoldfastClient client = shared.cluster().connect(builder -> builder.codec(Codecs.standard().refusingChanges()))) {
-        Box<Integer> box = new Box<>(1);
-        List<Runnable> writes = List.of(
-                () -> client.newDict().put("key", box),
-                () -> client.newList().add(box),
-                () -> client.newQueue().add(box),
-                () -> client.newNamespace().set("name", box));
+        try (HoldfastClient client = shared.cluster()
+                .connect(builder -> builder.codec(Codecs.standard().refusingChanges()))) {
+            Box<Integer> box = new Box<>(1);
+            List<Runnable> writes = List.of(
+                    () -> client.newDict().put("key", box),
+                    () -> client.newList().add(box),
+                    () -> client.newQueue().add(box),
+                    () -> client.newNamespace().set("name", box));
 
-        assertThat(writes)
-                .allSatisfy(write -> assertThatThrownBy(write::run)
-                        .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("read as another type"));
-}
+            assertThat(writes)
+                    .allSatisfy(write -> assertThatThrownBy(write::run)
+                            .isInstanceOf(IllegalArgumentException.class)
+                            .hasMessageContaining("read as another type"));
+        }
     }
 
     @Test

@@ -88,7 +88,8 @@ class ValidationTest {
         });
 
         assertThat(read).isEqualTo("second");
-        assertThatThrownBy(() -> client.transact(1, attempt -> attempt.read(list.step().at(1))))
+        assertThatThrownBy(() ->
+                        client.transact(1, attempt -> attempt.read(list.step().at(1))))
                 .isInstanceOf(IndexOutOfBoundsException.class);
     }
 
@@ -133,10 +134,12 @@ class ValidationTest {
         assertOrderCounts(value::set, reading(value.step().get()));
         assertOrderCounts(value::set, value::update);
         assertOrderCounts(map -> dict.put("k", map), see -> dict.computeIfPresent("k", (key, old) -> see.apply(old)));
-        assertOrderCounts(map -> dict.put("k", map), see -> dict.computeIfPresent("k", (key, old) -> {
-            Object unused = see.apply(old);
-            return null;
-        }));
+        assertOrderCounts(
+                map -> dict.put("k", map),
+                see -> dict.computeIfPresent("k", (key, old) -> {
+                    Object unused = see.apply(old);
+                    return null;
+                }));
     }
 
     private Consumer<UnaryOperator<Object>> reading(Read<?> read) {
@@ -168,12 +171,13 @@ class ValidationTest {
             dict.put("k", "old");
 
             assertThat(removal.test(new ArrayList<Object>() {
-                @Override
-                public boolean contains(@Nullable Object tested) {
-                    dict.put("k", "new");
-                    return false;
-                }
-            })).isFalse();
+                        @Override
+                        public boolean contains(@Nullable Object tested) {
+                            dict.put("k", "new");
+                            return false;
+                        }
+                    }))
+                    .isFalse();
             assertThat(dict.get("k")).isEqualTo("new");
         }
     }
