@@ -6,10 +6,12 @@ import math
 import os
 import pickle
 import random
+import socket
 import subprocess
 import sys
 from datetime import datetime, time, timedelta, timezone
 from decimal import Decimal
+from multiprocessing import resource_sharer
 from pathlib import Path
 
 import pytest
@@ -34,6 +36,22 @@ def test_plain_values_return_with_their_types(seed):
         assert described(PLAIN.decode(sent(PLAIN.encode(value)))) == described(value)
         PLAIN.encode_all([value], (batch := pb.ListValue()).elements)
         assert list(batch.elements) == [PLAIN.encode(value)]
+        assert PLAIN.serialize(value) == PLAIN.encode(value).SerializeToString()
+
+
+def test_sizes_and_numbers_at_the_steps_of_their_encoding():
+    numbers = [sign * (1 << bits) + step for bits in range(70) for sign in (1, -1) for step in (-1, 0)]
+    for each in [*numbers, *("x" * size for size in [*range(140), *range(16_370, 16_390)])]:
+        value = [each, {"k": each}, {"k": each, each: 0}]
+        assert PLAIN.decode(sent(PLAIN.encode(value))) == value
+        assert PLAIN.serialize(value) == PLAIN.encode(value).SerializeToString()
+
+
+def test_preferred_pickles_leave_keys_and_scalars_plain():
+    codec, records = Codec(pickles=True, prefers_pickles=True), [{"id": 1}]
+    assert codec.encode(records).HasField("opaque") and PICKLING.decode(codec.encode(records)) == records
+    assert codec.serialize(records) == codec.encode(records).SerializeToString()
+    assert (codec.encode(7), codec.encode_key((1, "a"))) == (PLAIN.encode(7), PLAIN.encode_key((1, "a")))
 
 
 @pytest.mark.parametrize("seed", range(4))
@@ -100,6 +118,12 @@ def test_other_objects_need_pickles_on_both_sides(value):
     with pytest.raises(DecodingError, match="pickle=True") as refused:
         PLAIN.decode(encoded)
     assert PLAIN.encode(pickle.loads(pickle.dumps(refused.value)).raw) == encoded
+
+
+def test_pickle_of_a_socket_warns():
+    with socket.socket() as stored, pytest.warns(RuntimeWarning, match="only once"):
+        PICKLING.decode(PICKLING.encode(stored)).close()
+    resource_sharer.stop()
 
 
 def test_a_pickle_in_a_key_also_needs_the_opt_in():

@@ -75,3 +75,15 @@ def test_held_gil_loses_only_a_session_with_a_shorter_ttl(link, connect, endpoin
     until(lambda: session.state is SessionState.CONNECTED)
     assert session.suspensions > 0
     session.call(release(lock))
+
+
+def test_child_of_a_fork_without_hooks_does_not_use_the_parents_session(link, name, monkeypatch):
+    """Only the id of the process shows such a fork, as that of uWSGI."""
+    parent, value = link.session, counter(link, name)
+    monkeypatch.setattr(parent, "_process", 0)
+    with pytest.raises(errors.SessionLostError, match="parent process"):
+        parent.call(add(value))
+    keeper, link.keeper.process = link.keeper, 0
+    assert number(link.call(add(value))) == 1
+    assert link.keeper is not keeper
+    keeper.close()

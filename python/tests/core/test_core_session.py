@@ -11,7 +11,7 @@ from commands import acquire, add, counter, get, item, number, opened, put, rele
 from nodes import admin, until
 
 from holdfast import errors
-from holdfast._core import pb
+from holdfast._core import loan, pb
 from holdfast._core.session import SessionState
 from holdfast._core.stream import Stream
 
@@ -159,6 +159,62 @@ def test_session_survives_a_signal_while_a_reader_has_its_connection(link, name,
         until(lambda: link.query(get(value)) and fired, pause=0)
     assert number(link.query(get(value))) == (handler == "calls")
     assert link.session is session and link.keeper._stream is not stream
+
+
+@pytest.mark.parametrize("point", ["command_request", "flush", "receive", "_finish"])
+@pytest.mark.parametrize("handler", ["raises", "calls"])
+def test_command_takes_effect_once_after_a_signal_during_a_loan(link, name, monkeypatch, point, handler):
+    owner = {"command_request": loan, "_finish": loan.Loan}.get(point, Stream)
+    value, session, original, fired, seen = counter(link, name), link.session, getattr(owner, point), [], []
+
+    def signalled(*arguments):
+        if threading.current_thread() is threading.main_thread() and not fired:
+            fired.append(True)
+            if handler == "raises":
+                raise KeyboardInterrupt
+            seen.append(number(link.call(add(value))))
+        return original(*arguments)
+
+    monkeypatch.setattr(owner, point, signalled)
+    with pytest.raises(KeyboardInterrupt) if handler == "raises" else contextlib.nullcontext():
+        until(lambda: seen.append(number(link.call(add(value)))) or fired, pause=0)
+    assert sorted(seen) == list(range(1, len(seen) + 1))
+    assert number(session.call(add(value))) == len(seen) + 1 + (handler == "raises" and point != "command_request")
+
+
+def test_commands_within_and_between_loans_are_acknowledged_once(link, name):
+    value, stream, draw, commands = counter(link, name), link.keeper._stream, random.Random(1), []
+
+    def send(message):
+        commands.extend(each.command for each in pb.ClientFrame.FromString(message).requests.requests)
+        Stream.send(stream, message)
+
+    stream.send = send
+    for _ in range(60):
+        (link.session.send if draw.random() < 0.8 else link.submit)(add(value)).result()
+    assert commands
+    assert [(each.sequence, each.acknowledged) for each in commands] == [(n + 2, [n + 1]) for n in range(len(commands))]
+
+
+@pytest.mark.parametrize(("sort", "cuts"), [("command", 4), ("command", 99), ("query", 99)])
+def test_call_that_cuts_each_stream_fails_alone(link, name, monkeypatch, sort, cuts):
+    value, shared, session = counter(link, name), opened(link, name + "/dict", dict={}), link.session
+    key, send, done = {"binary": bytes(20_000)}, Stream.send, []
+
+    def limited(stream, message, last=False):
+        if len(message) > 20_000 and len(done) < cuts:
+            done.append(stream.wire._socket.shutdown(socket.SHUT_RDWR))
+        send(stream, message, last)
+
+    monkeypatch.setattr(Stream, "send", limited)
+    if sort == "query":
+        large = session.submit_query(pb.Query(dict={"object": shared, "get": {"key": key}}))
+    else:
+        large = session.submit(pb.Command(dict={"object": shared, "put": {"key": key, "value": key}}))
+    assert number(session.call(add(value))) == 1
+    with pytest.raises(ValueError, match="client_max_body_size") if cuts > 4 else contextlib.nullcontext():
+        large.result()
+    assert session.query(pb.Query(dict={"object": shared, "size": {}})).dict.size == (cuts == 4)
 
 
 @pytest.mark.parametrize("threads", [1, 3])

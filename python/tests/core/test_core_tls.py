@@ -63,6 +63,21 @@ def test_session_continues_with_the_new_token_in_its_file(secure, connect, name,
     assert number(session.call(add(value))) == 1
 
 
+def test_link_opens_a_session_by_itself_after_a_late_token(secure, connect, tmp_path):
+    old, new = (change(secure, add_token={"user": "root", "ttl_millis": 3_600_000}) for _ in range(2))
+    (file := tmp_path / "token").write_text(old.token)
+    link = connect(secure.endpoints, ca=secure.login["ca"], token_file=file, connect_timeout=float("inf"))
+    session = link.connect()
+    change(secure, revoke_token=old.revision)
+    until(lambda: session.ended)
+    with pytest.raises(errors.AuthenticationError):
+        link.connect()
+    file.unlink()
+    until(lambda: "cannot be read" in str(link.keeper.search.results.copy()))
+    file.write_text(new.token)
+    until(lambda: link.session.id)
+
+
 @pytest.mark.parametrize("login", [{}, {"token": "wrong"}])
 def test_wrong_credentials_are_refused(secure, connect, login):
     with pytest.raises(errors.AuthenticationError):

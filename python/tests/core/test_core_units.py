@@ -10,7 +10,7 @@ from h2 import config, connection, events, settings
 
 from holdfast import errors
 from holdfast._core import pb
-from holdfast._core.ledger import nest
+from holdfast._core.ledger import command_request, nest
 from holdfast._core.settings import Settings
 from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
@@ -26,6 +26,25 @@ def mute():
 def test_nest_agrees_with_protobuf():
     for size in [0, 127, 128, 16383, 16384, 1 << 21, *random.Random(1).sample(range(70_000), 100)]:
         assert nest(7, bytes(size)) == pb.Value(binary=bytes(size)).SerializeToString()
+
+
+def test_command_request_agrees_with_protobuf():
+    numbers = [(1 << bits) - less for bits in range(1, 64) for less in (0, 1)]
+    for count, number in enumerate(numbers):
+        expected = pb.Request(command={"sequence": number, "acknowledged": numbers[:count], "value": add(1).value})
+        assert pb.Request.FromString(command_request(add(1).SerializeToString(), number, numbers[:count])) == expected
+
+
+@pytest.mark.parametrize("status", ["200", "403", "413", "502"])
+def test_page_of_a_proxy_is_reported_with_its_status(mute, status):
+    peer = connection.H2Connection(config.H2Configuration(client_side=False))
+    peer.initiate_connection()
+    with closing(Stream(Settings.of(mute), Route(mute), "", pb.Opaque)) as stream:
+        stream.wire.write, stream.wire.read = peer.receive_data, peer.data_to_send
+        stream.flush()
+        peer.send_headers(1, [(":status", status), ("content-type", "text/html")])
+        peer.send_data(1, b"<html></html>")
+        assert not stream.receive() and stream.failure.startswith(f"HTTP status {status}")
 
 
 def test_messages_survive_any_division_into_frames(mute):
@@ -78,7 +97,7 @@ def test_frames_and_windows_agree_with_h2(mute, window):
             received += stream.receive()
         assert not stream.failure and received == sent
         stream.wire.read = lambda: b"HTTP/1.1 400 Bad Request"
-        assert not stream.receive() and "not HTTP/2" in stream.failure
+        assert not stream.receive() and "not HTTP/2, but 'HTTP/1.1 400" in stream.failure
 
 
 def test_each_refusal_has_an_exception_that_can_be_pickled():

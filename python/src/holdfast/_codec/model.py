@@ -125,7 +125,7 @@ def _read_map(entries: list[pb.MapEntry], other: Callable[[pb.Value], Any]) -> A
     found = {}
     for entry in entries:
         key, value = entry.key.text or read(entry.key, other, True), entry.value
-        found[key] = value.text or value.integer or read(value, other)
+        found[key] = value.text or value.integer or value.real or value.boolean or read(value, other)
     return complete(found, len(entries))
 
 

@@ -7,6 +7,8 @@ def nest(field: int, message: bytes) -> bytes:
     size = len(message)
     if size < 128:
         return b"%c%c%b" % (field << 3 | 2, size, message)
+    if size < 1 << 14:
+        return b"%c%c%c%b" % (field << 3 | 2, size & 127 | 128, size >> 7, message)
     return b"%c%b%b" % (field << 3 | 2, varint(size), message)
 
 

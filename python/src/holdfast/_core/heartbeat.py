@@ -41,9 +41,14 @@ class Heartbeat:
     def is_dropped(self, now: float) -> bool:
         return bool(self._welcome.sends_notices) and now - self.bytes_at > self._session.grace * 0.75 + self._confirm
 
+    @property
+    def due(self) -> float:
+        """Time of the next keep-alive, by `time.monotonic`."""
+        return self._sent_at + self._interval * 0.75
+
     def tick(self, now: float) -> None:
         sent_at = time.monotonic()
-        if sent_at - self._sent_at < self._interval * 0.75:
+        if sent_at < self.due:
             return
         self._sent_at, nonce = sent_at, int(sent_at * 1e6)
         if now >= self._open_at:

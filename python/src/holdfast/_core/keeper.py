@@ -28,6 +28,7 @@ _TICK_SECONDS = 0.1
 _CLOSE_SECONDS = 2.5
 _RENEW_SECONDS = 1.0
 _MAX_LOST_RECEIVED = 32_768
+_MAX_KEPT_TAGS = 1_024
 
 
 class Keeper:
@@ -65,8 +66,9 @@ class Keeper:
     def _wake(self) -> None:
         if bell := self._bell:
             bell.ring()
-        elif not self._threads:
-            self._threads.append(threads.start("holdfast-session", self._run))
+        elif not self._owner.locked() and (not self._threads or self._threads[-1].ident == threading.get_ident()):
+            # Until a thread has its shield, a finalizer may run on it and make a call. Another one then takes over.
+            self._threads.append(threads.start("holdfast-start", self._run))
 
     def close(self) -> None:
         begun = time.monotonic()
@@ -86,9 +88,10 @@ class Keeper:
             lane.flush(deadline)
 
     def _run(self) -> None:
+        self._shield.cover_this_thread()
         if not self._owner.acquire(blocking=False):  # two first calls have each started a thread
             return
-        self._shield.cover_this_thread()
+        threading.current_thread().name = "holdfast-session"
         logs.in_transport.set(True)
         self._own(self.session)
         while not self._finished:
@@ -104,6 +107,7 @@ class Keeper:
         self._ledger.end(CLOSED)
         self._bell = None
         self._report(SessionState.CLOSED)
+        threading.current_thread().name = "holdfast-end"
 
     def _own(self, session: Session) -> None:
         session.thread, session.native_thread = threading.get_ident(), threading.get_native_id()
@@ -116,7 +120,8 @@ class Keeper:
         bell = self._bell = self._bell or Bell()
         bell.armed = True
         self._ledger.take(self._now)
-        if self.close_by or not self._heartbeat or self._now - self._ticked_at >= _TICK_SECONDS / 2:
+        due = not self._heartbeat or self._real >= self._heartbeat.due
+        if due or self.close_by or self._now - self._ticked_at >= _TICK_SECONDS / 2:
             self._tick()
         poll = polls.new()
         poll.register(bell.reader, polls.READ)
@@ -136,9 +141,7 @@ class Keeper:
                 return
             timeout = 0
         ready = poll.poll(0 if self._finished or (stream and stream.failure) else timeout * 1000)
-        real = time.monotonic()
-        self._now += min(real - self._real, 2 * _TICK_SECONDS)
-        self._real = real
+        self._advance()
         for descriptor, events in ready:
             if descriptor == bell.reader:
                 bell.drain()
@@ -152,6 +155,11 @@ class Keeper:
                 self._ledger.cuts.reason = f"{stream.route}: {stream.failure}"
             self._leave(stream.failure)
 
+    def _advance(self) -> None:
+        real = time.monotonic()
+        self._now += min(real - self._real, 2 * _TICK_SECONDS)
+        self._real = real
+
     def _may_lend(self, stream: Stream) -> bool:
         if self._real - self.session.awaited_at > LOAN_SECONDS or threads.green():  # greenlets switch cheaply
             return False
@@ -163,17 +171,34 @@ class Keeper:
         poll.unregister(stream.wire.fileno())
         loan.lend()
         try:
-            poll.poll(LOAN_SECONDS * 1000)
+            self._await_return(loan, heartbeat, bell, poll)
         finally:
             usable = loan.take_back()
         if not usable:
             return self._leave("a caller was interrupted while it used the connection", keep_open=True)
         stream.register(poll)
         self._ledger.take(self._now)
-        if loan.answered:
+        if loan.answered_at:
             heartbeat.answered_at = heartbeat.bytes_at = self._now
         if loan.frames:
             self._read(stream, loan.frames)
+
+    def _await_return(self, loan: Loan, heartbeat: Heartbeat, bell: Bell, poll: polls.Poll) -> None:
+        """Lets a loan last until the next keep-alive, while its callers get results."""
+        second = heartbeat.stream
+        while True:
+            ready = dict(poll.poll(1000 * min(LOAN_SECONDS, max(0.01, heartbeat.due - self._real))))
+            self._advance()
+            if bell.reader in ready or loan.frames or self._real >= heartbeat.due:
+                return
+            if ready:
+                heartbeat.serve(self._now)
+                if not second or second.wire.fileno() not in ready:
+                    poll.unregister(*ready)  # the socket is closed
+                    return
+                second.register(poll)
+            elif self._real - loan.answered_at > LOAN_SECONDS / 2:
+                return
 
     def _write(self, stream: Stream) -> None:
         if stream.queued != stream.written:  # makes room for requests
@@ -244,6 +269,8 @@ class Keeper:
             accepts_notices=True,
             **({"resume": self.welcome.session} if self.session.id else self._lost),
         )
+        if hello.HasField("lost_session") and not self.close_by:
+            hello.kept_tags.extend(list(self.kept_tags)[:_MAX_KEPT_TAGS])
         self._hello_at, self._attempt_at = time.monotonic(), self._now
         self._stream.send(pb.ClientFrame(hello=hello).SerializeToString())
 

@@ -14,7 +14,7 @@ from holdfast._core.stream import Stream
 from holdfast._core.wire import Bell
 
 LOAN_SECONDS = 0.1
-"""Time for which the session thread does not read."""
+"""Time after which the session thread takes an unused connection back."""
 _ANSWER_MILLIS = 50
 _RETURN_STEPS, _STEP_SECONDS = 5, 0.1
 _ids = itertools.count(1 << 62)  # above those of the ledger
@@ -29,7 +29,8 @@ class Loan:
     def __init__(self, stream: Stream, bell: Bell, ledger: Ledger) -> None:
         self.frames: list[Any] = []
         """Frames that a caller has received for the session thread."""
-        self.answered = False
+        self.answered_at = 0.0
+        """Start of the last call that this loan has finished, or 0."""
         self._stream, self._socket, self._bell, self._ledger = stream, stream.wire.fileno(), bell, ledger
         self._open = self._torn = self._revoked = False
         self._last: tuple[Call, int, bytes] | None = None
@@ -40,7 +41,7 @@ class Loan:
         self._poll.register(bell.reader, polls.READ)  # the request of another thread must not wait
 
     def lend(self) -> None:
-        self._open, self.answered, self.frames = True, False, []
+        self._open, self.answered_at, self.frames = True, 0.0, []
         self._mutex.release()
 
     def take_back(self) -> bool:
@@ -93,7 +94,7 @@ class Loan:
             self._torn = True
             frames = stream.receive()
             if len(frames) == 1 and self._finish(call, number, frames[0].results.results):
-                self.answered, self._torn = True, False
+                self.answered_at, self._torn = call.started, False
                 return True
             self.frames += frames
             self._torn = False

@@ -4,7 +4,6 @@
 from __future__ import annotations
 
 import _thread
-import contextlib
 import contextvars
 import logging
 import os
@@ -113,9 +112,20 @@ class Lane:
     def post(self, function: Callable[..., object], *arguments: object) -> None:
         calls, running = self._state()
         calls.append((function, arguments))
-        if not running:
-            with contextlib.suppress(RuntimeError):  # no thread can start, as at exit; `flush` runs the call
-                start(self._name, self._run)
+        try:
+            # `Thread.start` waits for the new thread, where a finalizer may already be waiting for this one.
+            if not running and running.setdefault("starter", ticket := object()) is ticket:
+                _thread.start_new_thread(self._start, ())
+        except BaseException as error:
+            running.pop("starter", None)
+            if not isinstance(error, RuntimeError):  # no thread can start, as at exit; `flush` runs the call
+                raise
+
+    def _start(self) -> None:
+        try:
+            start(self._name, self._run)
+        except RuntimeError:
+            self._run()
 
     def is_idle(self) -> bool:
         return not any(self._state())
@@ -124,15 +134,13 @@ class Lane:
         """Blocks until the posted calls have run, or until a time of `time.monotonic`."""
         calls, running = self._state()
         if calls and not running:
-            try:
-                start(self._name, self._run)
-            except RuntimeError:
-                self._run()
+            self._start()
         if running.get("thread") is not own():
             wait_until(self.is_idle, deadline - time.monotonic())
 
     def _run(self) -> None:
         calls, running = self._state()
+        running.pop("starter", None)
         while calls and running.setdefault("thread", own()) is own():
             try:
                 while calls:
