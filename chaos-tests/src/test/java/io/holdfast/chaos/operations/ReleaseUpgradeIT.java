@@ -17,6 +17,7 @@ import io.holdfast.protocol.v1.NodeStatus;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,13 +34,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Upgrades a cluster of the last release to this build, node by node, under load from the client of that release. After
- * a failure, the data and the logs stay in the cluster's folder.
+ * Follows docs/operations/upgrade.md from the last release to this build, back, and forward for good, under load from
+ * the client of that release. After a failure, the data and the logs stay in the cluster's folder.
  */
 @Timeout(1800)
 class ReleaseUpgradeIT {
     /** Commit of the last release. */
-    private static final String RELEASE = "f43cbf8";
+    private static final String RELEASE = System.getProperty("release", "da5f58a");
 
     /** Maven shows only the number of skipped tests. */
     @RegisterExtension
@@ -57,7 +58,7 @@ class ReleaseUpgradeIT {
     private ClientProcess load;
 
     @Test
-    void rollingUpgrade_keepsDataLocksAndSessions_andTheReplicasEqual() throws Exception {
+    void rollingUpgradeAndRollback_keepDataLocksAndSessions_andTheReplicasEqual() throws Exception {
         release = ReleaseBuild.of(RELEASE, Path.of("..").toRealPath(), Path.of("target", "releases"));
         try (ProcessCluster started = ProcessCluster.start(plan())) {
             cluster = started;
@@ -65,7 +66,15 @@ class ReleaseUpgradeIT {
             System.out.println("data and logs in " + cluster.folder());
             operator = new Operator(cluster);
             startLoad();
+            Path config = cluster.config().file();
+            String settings = Files.readString(config);
+            int version = status("n1").getClusterVersion();
+            Files.writeString(config, settings + "\nmax-version: " + version + "\n");
             upgradeAllNodes();
+            assertThat(status("n3").getClusterVersion()).isEqualTo(version);
+            rollBack();
+            Files.writeString(config, settings);
+            finishUpgrade();
             ClientProcess.Event totals = load.ask("finish", PATIENCE);
             System.out.println(totals.text());
             checkData(totals.number(1), totals.number(2));
@@ -114,6 +123,17 @@ class ReleaseUpgradeIT {
         checkWithLeader("n2");
 
         upgrade("n3", late);
+        checkWithLeader("n3");
+    }
+
+    private void rollBack() {
+        snapshot("n2"); // the release opens a store of this build, and on the other nodes applies its entries
+        cluster.nodes().forEach(node -> replace(node, false));
+        checkWithLeader("n1");
+    }
+
+    private void finishUpgrade() {
+        cluster.nodes().forEach(node -> replace(node, true));
         Await.until(
                 PATIENCE,
                 () -> cluster.nodes().stream()
@@ -128,15 +148,21 @@ class ReleaseUpgradeIT {
         return cluster.snapshot(node);
     }
 
-    private void upgrade(String node, long snapshot) {
-        assertThat(operator.log(node)).as("the class path of %s", node).contains(RELEASE + "/cli/target/");
+    private void replace(String node, boolean withThisBuild) {
         assertThat(cluster.terminate(node)).isZero();
         int before = operator.log(node).length();
-        upgraded.add(node);
+        assertThat(withThisBuild ? upgraded.add(node) : upgraded.remove(node)).isTrue();
         cluster.restart(node);
         awaitProgress();
         cluster.awaitAllReady();
-        assertThat(operator.log(node).substring(before)).doesNotContain(RELEASE + "/cli/target/");
+        assertThat(operator.log(node).substring(before).contains(RELEASE + "/cli/target/"))
+                .as("whether %s runs the release", node)
+                .isNotEqualTo(withThisBuild);
+    }
+
+    private void upgrade(String node, long snapshot) {
+        assertThat(operator.log(node)).as("the class path of %s", node).contains(RELEASE + "/cli/target/");
+        replace(node, true);
         assertThat(status(node).getSnapshotIndex())
                 .as("the snapshot of %s", node)
                 .isEqualTo(snapshot);
