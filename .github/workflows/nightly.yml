@@ -17,6 +17,8 @@ jobs:
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the tests of earlier releases
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -26,6 +28,8 @@ jobs:
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" mvn -B -Pnightly verify
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/chart -m nightly
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" KUBERNETES_VERSION=1.25 .ci/chart
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" dist/release
       - name: Keep the reports of failed tests
         if: failure()
         uses: actions/upload-artifact@v4

@@ -124,7 +124,7 @@ class ControlPlane:
         self.call("POST", "secrets", {"metadata": {"name": name}, "stringData": content})
 
     def helm(self, verb, *options):
-        run(["helm", "--kubeconfig", self.folder / "kubeconfig", verb, "holdfast", CHART, *options])
+        return run(["helm", "--kubeconfig", self.folder / "kubeconfig", verb, "holdfast", CHART, *options])
 
     def issue_certificates(self):
         """Creates the Secret of each Certificate, with the requested names and usages, from a CA of its own."""

@@ -22,6 +22,7 @@ class Pod(Sandbox):
     def __init__(self, api, host, pod):
         self.api, self.folder, self.pod, self.ready = api, host.folder, pod, False
         self.name, self.uid = pod["metadata"]["name"], pod["metadata"]["uid"]
+        self.terminating = False
         (self.container,) = pod["spec"]["containers"]
         assert self.container["securityContext"]["readOnlyRootFilesystem"]
         ids = pod["spec"]["securityContext"]
@@ -76,6 +77,7 @@ class Kubelet:
 
     def __init__(self, api, host):
         self.api, self.host, self.pods = api, host, {}
+        self.unschedulable = set()
 
     def wait_for(self, what, condition):
         def step():
@@ -92,17 +94,25 @@ class Kubelet:
             return (
                 status.get("observedGeneration") == nodes["metadata"]["generation"]
                 and revisions == [status["updateRevision"]] * nodes["spec"]["replicas"]
-                and all(pod.ready for pod in self.pods.values())
+                and all(pod.ready and not pod.terminating for pod in self.pods.values())
             )
 
         self.wait_for("all pods to be current and ready", is_complete)
 
+    def await_pods(self, *names):
+        self.wait_for("new pods", lambda: all(name in self.pods and not self.pods[name].terminating for name in names))
+
     def _sync(self):
         wanted = {pod["metadata"]["uid"]: pod for pod in self.api.get("pods")["items"]}
         for pod in [pod for pod in self.pods.values() if pod.uid not in wanted]:
-            # A node ends with 1 if it needs more than 5 s to stop, as it may on a busy machine.
-            assert self.pods.pop(pod.name).stop(signal.SIGTERM) in (0, 1), pod.log
-        for current in wanted.values():
+            if not pod.terminating:
+                pod.terminating = True
+                pod.send(signal.SIGTERM)
+            if pod.process.poll() is not None:
+                # A node ends with 1 if it needs more than 5 s to stop, as it may on a busy machine.
+                assert self.pods.pop(pod.name).stop(signal.SIGKILL) in (0, 1), pod.log
+        pending = self.unschedulable | {pod.name for pod in self.pods.values() if pod.terminating}
+        for current in [each for each in wanted.values() if each["metadata"]["name"] not in pending]:
             if not (pod := self.pods.get(current["metadata"]["name"])):
                 pod = self.pods[current["metadata"]["name"]] = Pod(self.api, self.host, current)
                 pod.start(pod.command)

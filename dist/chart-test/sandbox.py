@@ -91,10 +91,13 @@ class Sandbox:
     def disconnect(self):
         run(f"ip link set {self.link} down")
 
-    def stop(self, signal):
-        """Returns the exit code. Afterwards, packets to the address get no answer."""
+    def send(self, signal):
         if self.process.poll() is None:
             os.kill(self.pid(), signal)
+
+    def stop(self, signal):
+        """Returns the exit code. Afterwards, packets to the address get no answer."""
+        self.send(signal)
         code = self.process.wait(PATIENCE)
         self.disconnect()
         return code

@@ -44,6 +44,16 @@ def test_pods_use_the_given_secrets(values, secrets, scheme):
     assert {kind for kind, _ in objects} == {"StatefulSet", "Service", "ConfigMap", "PodDisruptionBudget"}
 
 
+@pytest.mark.parametrize(
+    "values, raft",
+    [("tls.secret=a", "/tls/raft-ca/ca.crt"), ("tls.secret=a,tls.raft.secret=b", "/tls/raft/ca.crt")],
+)
+def test_ca_bundle_of_clients_is_not_trusted_by_a_raft_port_with_its_own_ca(values, raft):
+    objects = render("tls.caConfigMap=bundle," + values)
+    tls = yaml.safe_load(objects["ConfigMap", "holdfast"]["data"]["holdfast.yaml"])["tls"]
+    assert [tls[port]["ca"] for port in ("client", "http", "raft")] == [*["/tls/client-ca/ca.crt"] * 2, raft]
+
+
 def test_empty_maps_and_a_registry_with_a_port_are_accepted():
     objects = render("insecure=true,podLabels=null,podAnnotations=null,image.repository=r:5000/h,image.tag=v1")
     assert objects["StatefulSet", "holdfast"]["spec"]["template"]["spec"]["containers"][0]["image"] == "r:5000/h:v1"

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Follows docs/operations/kubernetes.md on one release, with TLS. Each test leaves it ready."""
 
+import copy
 import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -22,6 +23,10 @@ class Release(Kubelet):
         self.api.call("POST", "persistentvolumeclaims", {"metadata": {"name": "backups"}, "spec": claim})
         self.api.helm("install", "--values=values.yaml")
         self.api.issue_certificates()
+        # As in a rotation, the bundle has another CA before that of the certificate.
+        bundle = "".join((self.api.folder / issuer / "ca.crt").read_text() for issuer in ("nodes", "clients"))
+        self.api.call("POST", "configmaps", {"metadata": {"name": "holdfast-ca"}, "data": {"ca.crt": bundle}})
+        (self.api.folder / "bundle.crt").write_text(bundle)
         self.token = b"none"  # a cluster without authentication ignores it
         self.api.add_secret("root", {"token": self.token.decode()})
         self.await_rollout()
@@ -41,7 +46,7 @@ class Release(Kubelet):
         return self.pods[pod].execute("holdfast", *words.split(), "--token-file", "-", stdin=self.token).decode()
 
     def client(self):
-        ca, token = self.api.folder / "clients/ca.crt", self.token.decode().strip()
+        ca, token = self.api.folder / "bundle.crt", self.token.decode().strip()
         return holdfast.Client("holdfast.shop.svc:4501", ca=str(ca), token=token, ttl=120, connect_timeout=PATIENCE)
 
     def metric(self, pod, pattern):
@@ -51,8 +56,9 @@ class Release(Kubelet):
         (service,) = [s for s in self.api.get("services")["items"] if selects(monitor["selector"]["matchLabels"], s)]
         assert service["metadata"]["labels"][monitor["jobLabel"]] == "holdfast"
         (port,) = [pod.port(p["targetPort"]) for p in service["spec"]["ports"] if p["name"] == endpoint["port"]]
-        sources = endpoint["tlsConfig"]["ca"]["secret"], endpoint["authorization"]["credentials"]
-        ca, token = (self.api.secret(source["name"])[source["key"]] for source in sources)
+        bundle, secret = endpoint["tlsConfig"]["ca"]["configMap"], endpoint["authorization"]["credentials"]
+        ca = self.api.get("configmaps/" + bundle["name"])["data"][bundle["key"]]
+        token = self.api.secret(secret["name"])[secret["key"]]
         (self.api.folder / "scrape.crt").write_text(ca)
         server = f"{endpoint['tlsConfig']['serverName']}:{port}"
         command = f"""curl -fsS --cacert scrape.crt --oauth2-bearer {token} --resolve {server}:{pod.address}
@@ -79,13 +85,13 @@ class Release(Kubelet):
 
         wait_for("the controller", is_observed)
         self.api.call("DELETE", "pods" + NODES)
-        self.wait_for("new pods", lambda: {"holdfast-0", "holdfast-1", "holdfast-2"} <= self.pods.keys())
+        self.await_pods("holdfast-0", "holdfast-1", "holdfast-2")
 
     def lose_volumes(self, *names):
         for name in names:
             self.api.call("DELETE", f"persistentvolumeclaims/data-{name}")
             self.crash(name)
-        self.wait_for("new pods", lambda: set(names) <= self.pods.keys())
+        self.await_pods(*names)
 
 
 @pytest.fixture(scope="module")
@@ -143,12 +149,39 @@ def test_crashed_leader_returns_at_a_new_address(release):
         release.await_rollout()
 
 
-def test_upgrade_restarts_each_node_without_a_failed_call(release):
+def test_upgrade_waits_for_a_missing_node_and_fails_no_call(release):
     with load(release, "upgrade"):
+        last = release.pods["holdfast-2"]
+        release.unschedulable.add("holdfast-0")
+        release.crash("holdfast-0")
         release.upgrade("config.limits.sessions=1234")
+        release.wait_for("SIGTERM", lambda: "stop delayed" in last.log.read_text() or last.process.poll() is not None)
+        with release.client() as client:
+            assert client.value("during").add(1) == 1
+        last.require_running()
+        release.unschedulable.clear()
         release.await_rollout()
     for pod in release.pods.values():
         assert release.metric(pod, r'holdfast_limit\{limit="limits.sessions"\}') == 1234
+
+
+def test_upgrade_keeps_the_cluster_version_until_it_is_raised(release):
+    def planned(*values):
+        text = release.api.helm("upgrade", "--reuse-values", "--dry-run=server", *values).decode()
+        return re.findall(r'(?:max|holdfast/cluster)-version: "?(\d+)', text)
+
+    installed = release.api.get("configmaps/holdfast")
+    del installed["metadata"]["resourceVersion"]
+    (latest,) = planned()
+    earlier = copy.deepcopy(installed)
+    del earlier["metadata"]["annotations"]["holdfast/cluster-version"]
+    release.api.call("PUT", "configmaps/holdfast", earlier)
+    try:
+        assert planned() == ["8", "8"]
+        assert planned("--set", f"config.max-version={latest}") == [latest, latest]
+    finally:
+        release.api.call("PUT", "configmaps/holdfast", installed)
+    assert release.metric(release.pods["holdfast-0"], "holdfast_cluster_version") == int(latest)
 
 
 def backup_job(release):

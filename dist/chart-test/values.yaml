@@ -2,6 +2,7 @@
 image: {repository: registry.example.org/holdfast, pullSecrets: [{name: registry}]}
 tls:
   issuerRef: {name: clients}
+  caConfigMap: holdfast-ca
   raft: {issuerRef: {name: nodes}}
 config:
   sessions: {ttl: 2m, grace: 1m}

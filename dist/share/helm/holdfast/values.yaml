@@ -18,21 +18,27 @@ tls:
   secret: ""
   # Issuer of cert-manager that fills in ca.crt, for example {name: private-ca, kind: ClusterIssuer}.
   issuerRef: {}
+  # Name of a ConfigMap whose ca.crt has the trusted CAs, two during a rotation. Programs mount only this ConfigMap.
+  # Default: the nodes trust ca.crt of the Secret.
+  caConfigMap: ""
   # Further names in the certificate from cert-manager. `kubectl port-forward` needs localhost.
   dnsNames: [localhost]
   # Optional: a certificate from another CA for the Raft port.
   raft:
     secret: ""
     issuerRef: {}
+    caConfigMap: ""
 
 # Runs without TLS. Any program on the network can then read the traffic, and act as a node.
 insecure: false
 
 # Keys of conf/holdfast.yaml, except `nodes` and `insecure`. A change restarts the pods one by one.
+# An upgrade keeps the cluster version, and so the way back, until you set `max-version` to the new one.
 config:
   logging: {format: json}
 
-# The heap is half of the memory limit. A limit for the CPU would pause the node, and cause elections.
+# The memory limit sizes the heap, the caches and the buffers.
+# A limit for the CPU would pause the node, and cause elections.
 resources:
   requests: {cpu: 500m}
   limits: {memory: 2Gi}
@@ -59,6 +65,9 @@ clusterDomain: cluster.local
 
 # Pause after each pod of an upgrade, so that its old address has left all DNS caches before the next pod stops.
 minReadySeconds: 30
+
+# A deleted pod keeps its node running while the majority needs it, at most for this time: seven days.
+stopTimeoutSeconds: 604800
 
 # `required` puts each pod on another machine. `preferred` is for trials on fewer machines. Both prefer different zones.
 antiAffinity: required

@@ -47,6 +47,29 @@ metadata:
 {{- end }}
 {{- end }}
 
+{{/* The ConfigMap with the CAs of each port that has one. */}}
+{{- define "holdfast.caBundles" -}}
+{{- $tls := .Values.tls -}}
+{{- with $tls.caConfigMap }}
+client: {{ quote . }}
+{{- end }}
+{{- with $tls.raft.caConfigMap | default (or $tls.raft.secret $tls.raft.issuerRef | empty | ternary $tls.caConfigMap "") }}
+raft: {{ quote . }}
+{{- end }}
+{{- end }}
+
+{{/*
+The cluster version that an upgrade keeps until the operator sets config.max-version; empty if there is none.
+The chart of 0.3 has the version 8, and no annotation.
+*/}}
+{{- define "holdfast.heldVersion" -}}
+{{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (include "holdfast.name" .) -}}
+{{- if and $installed (not (get (.Values.config | default dict) "max-version")) -}}
+{{- $version := dig "metadata" "annotations" "holdfast/cluster-version" "8" $installed | int -}}
+{{- if lt $version (int .Chart.Annotations.clusterVersion) }}{{ $version }}{{ end -}}
+{{- end -}}
+{{- end }}
+
 {{/* The configuration without its nodes. */}}
 {{- define "holdfast.settings" -}}
 {{- $tls := .Values.tls -}}
@@ -59,10 +82,16 @@ metadata:
 {{- $settings := dict "cluster" (include "holdfast.name" .) "insecure" (not (empty .Values.insecure)) -}}
 {{- if not .Values.insecure -}}
 {{- $ports := dict -}}
-{{- range $port, $folder := dict "client" "/tls/client/" "http" "/tls/client/" "raft" "/tls/raft/" -}}
-{{- $_ := set $ports $port (dict "certificate" (print $folder "tls.crt") "key" (print $folder "tls.key") "ca" (print $folder "ca.crt")) -}}
+{{- $bundles := include "holdfast.caBundles" . | fromYaml -}}
+{{- range $port, $volume := dict "client" "client" "http" "client" "raft" "raft" -}}
+{{- $folder := printf "/tls/%s/" $volume -}}
+{{- $ca := hasKey $bundles $volume | ternary (printf "/tls/%s-ca/" $volume) $folder -}}
+{{- $_ := set $ports $port (dict "certificate" (print $folder "tls.crt") "key" (print $folder "tls.key") "ca" (print $ca "ca.crt")) -}}
 {{- end -}}
 {{- $_ := set $settings "tls" $ports -}}
+{{- end -}}
+{{- with include "holdfast.heldVersion" . -}}
+{{- $_ := set $settings "max-version" (int .) -}}
 {{- end -}}
 {{- mergeOverwrite $settings (.Values.config | default dict) | toYaml -}}
 {{- end }}

@@ -47,7 +47,11 @@ spec:
             - {name: bin, configMap: {name: {{ $name }}-bin, defaultMode: 0555}}
             {{- if not .Values.insecure }}
             - name: ca
+              {{- with .Values.tls.caConfigMap }}
+              configMap: {name: {{ quote . }}}
+              {{- else }}
               secret: {secretName: {{ include "holdfast.tlsSecret" . }}, items: [{key: ca.crt, path: ca.crt}]}
+              {{- end }}
             {{- end }}
 {{- if .Values.maintenance }}
 ---

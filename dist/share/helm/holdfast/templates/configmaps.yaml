@@ -1,6 +1,8 @@
 apiVersion: v1
 kind: ConfigMap
 {{ include "holdfast.metadata" (list . "") }}
+  annotations:
+    holdfast/cluster-version: {{ include "holdfast.heldVersion" . | default .Chart.Annotations.clusterVersion | quote }}
 data:
   holdfast.yaml: |
     {{- include "holdfast.settings" . | nindent 4 }}

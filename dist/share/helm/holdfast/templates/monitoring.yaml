@@ -20,7 +20,11 @@ spec:
       scheme: https
       tlsConfig:
         serverName: {{ include "holdfast.clientHost" . }}
+        {{- with .Values.tls.caConfigMap }}
+        ca: {configMap: {name: {{ quote . }}, key: ca.crt}}
+        {{- else }}
         ca: {secret: {name: {{ include "holdfast.tlsSecret" . }}, key: ca.crt}}
+        {{- end }}
       {{- end }}
       {{- with .Values.monitoring.tokenSecret }}
       authorization: {credentials: {name: {{ quote . }}, key: token}}

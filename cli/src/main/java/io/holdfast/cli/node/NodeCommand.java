@@ -58,6 +58,7 @@ public final class NodeCommand implements Callable<Integer> {
         Ports.requireFree(node.self());
         Node running = Node.start(node);
         NodeShutdown shutdown = NodeShutdown.onSignal(running, () -> {});
+        shutdown.keepMajorityIfAsked();
         running.awaitTermination();
         // Also reached after a signal; the process then ends when its shutdown hook has ended.
         shutdown.nodeEndedByItself();

@@ -2,7 +2,9 @@
 package io.holdfast.cli.node;
 
 import io.holdfast.cli.common.ExitCode;
+import io.holdfast.cli.common.Signal;
 import io.holdfast.server.node.Node;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,21 @@ final class NodeShutdown {
         NodeShutdown shutdown = new NodeShutdown(node, afterClose);
         Runtime.getRuntime().addShutdownHook(new Thread(shutdown::stop, "shutdown"));
         return shutdown;
+    }
+
+    /**
+     * Lets SIGTERM wait while the majority needs the node, if the Helm chart asks for that. The kubelet bounds the
+     * wait. The chart sets a property, because the image of an earlier release would refuse an unknown flag.
+     */
+    void keepMajorityIfAsked() {
+        Long pauseSeconds = Long.getLong("holdfast.keep-majority");
+        if (pauseSeconds != null) {
+            Signal.named("TERM")
+                    .ifPresent(term -> term.handle(() -> {
+                        node.awaitDispensable(Duration.ofSeconds(pauseSeconds));
+                        System.exit(ExitCode.OK);
+                    }));
+        }
     }
 
     /** Notes that the node has ended without a signal. Nothing is left to stop, and the process has failed. */

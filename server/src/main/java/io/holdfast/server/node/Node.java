@@ -45,6 +45,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -315,6 +316,11 @@ public final class Node implements AutoCloseable {
     /** Returns whether this node leads and serves sessions. */
     public boolean isServing() {
         return gateway.leaderTerm() != null;
+    }
+
+    /** Blocks until the majority does not need this node ({@link MajorityGuard}). */
+    public void awaitDispensable(Duration pause) {
+        new MajorityGuard(pause).await(view, peers);
     }
 
     /** Waits until the node is closed. */

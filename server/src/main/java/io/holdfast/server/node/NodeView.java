@@ -38,6 +38,8 @@ public final class NodeView implements NodeInfo {
     private final LastResult<List<RaftPeer>, List<Member>> members =
             new LastResult<>(peers -> peers.stream().map(NodeView::member).toList());
     private volatile NodeState state = NodeState.FORMING;
+    private final long startNanos = System.nanoTime();
+    private volatile boolean awaitsStop;
 
     NodeView(
             NodeConfig config,
@@ -77,6 +79,10 @@ public final class NodeView implements NodeInfo {
         }
     }
 
+    void noteAwaitedStop() {
+        awaitsStop = true;
+    }
+
     /** Updates the state and the data folder when the members have changed. */
     void noteMembership(RaftNode now) {
         PeerSet members = now.peerSet();
@@ -114,6 +120,9 @@ public final class NodeView implements NodeInfo {
                 .setNode(config.self().name())
                 .setIncarnation(folder.incarnation())
                 .setState(state)
+                .setReady(notReady().isEmpty())
+                .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
+                .setAwaitsStop(awaitsStop)
                 .setRaftAddress(config.self().advertised().raft().toString())
                 .setClientAddress(config.self().advertised().client().toString())
                 .setMaxVersion(config.maxVersion())
