@@ -2,11 +2,13 @@
 """The client for asyncio: owners, cancellation and callbacks. The operations are those of the blocking client."""
 
 import asyncio
+import time
 
 import pytest
 from nodes import until
 
 from holdfast import aio, errors
+from holdfast._core import leftovers
 
 
 @pytest.fixture
@@ -73,7 +75,9 @@ async def cancel_after_its_item(jobs, theirs, then=lambda: None):
     await cancel(task)
 
 
-def test_the_next_get_returns_an_item_that_the_queue_refuses(run, other, name):
+def test_the_next_get_returns_an_item_that_an_earlier_cluster_refuses(run, other, name, monkeypatch):
+    monkeypatch.setattr(leftovers, "_RESTORING_VERSION", 1_000)
+
     @run
     async def _(client):
         jobs, theirs, hold = await client.queue(name), other.queue(name), other.lock().hold()
@@ -93,9 +97,22 @@ def test_the_item_of_a_cancelled_get_survives_a_full_queue(run, other, name, shu
     async def _(client):
         jobs, theirs = await client.queue(name, 1), other.queue(name, 1)
         await cancel_after_its_item(jobs, theirs, lambda: (theirs.put("next"), shuts_down and theirs.shutdown()))
-        assert {await jobs.get(timeout=60), await jobs.get(timeout=60)} == {"item", "next"}
+        assert [await jobs.peek(), *await jobs.get_many(9), await jobs.peek(0)] == ["item", "item", "next", 0]
         await jobs.task_done(2)
         assert await jobs.join(60)
+
+
+def test_a_get_follows_the_item_of_a_cancelled_one_in_flight(run):
+    @run
+    async def _(client):
+        jobs = await client.queue()
+        await jobs.put_many(range(30))
+        for expected in range(30):
+            task = asyncio.create_task(jobs.get())
+            await asyncio.sleep(0)
+            time.sleep(expected / 20_000)
+            await cancel(task)
+            assert await jobs.get_nowait() == expected
 
 
 def test_the_item_of_a_cancelled_get_counts_once_if_the_client_closes(run, other, name):

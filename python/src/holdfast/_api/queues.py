@@ -3,13 +3,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import queue
 from collections.abc import Iterable
 from typing import Any
 
 from holdfast._api.context import checked
 from holdfast._api.objects import SharedObject
-from holdfast._api.plans import PAGE, Block, M, Plan, Request, Scoped, after, nanos, operation, timeout_nanos
+from holdfast._api.plans import PAGE, Block, M, Plan, Request, Scoped, Sleep, after, nanos, operation, timeout_nanos
 from holdfast._api.steps import step_operation
 from holdfast._core import pb
 from holdfast._core.session import Session
@@ -20,6 +21,10 @@ class Queue(SharedObject[M]):
     """Queue like `queue.Queue`, with batches, delays and deliveries. After `shutdown` it raises QueueShutDownError."""
 
     _field = "queue"
+    _undecodable: type[Exception] = DecodingError
+    """The error of an item that must not return to the queue, where it would stop each consumer."""
+    _retains = False
+    """Whether a `get` adds a handle for each reference, which `_done_with` drops."""
 
     @step_operation
     def put(self, item: Any, block: bool = True, timeout: float | None = None) -> Plan[None]:
@@ -59,6 +64,15 @@ class Queue(SharedObject[M]):
     def get_many(self, max_items: int, timeout: float | None = None) -> Plan[list[Any]]:
         """Waits for one item, and removes up to `max_items`, 4,000 or about 1 MiB. Returns [] after the timeout."""
         return self._get(max_items, timeout_nanos(timeout))
+
+    @operation
+    def peek(self, default: Any = None) -> Plan[Any]:
+        """Returns the first item without taking it, or `default` if there is none. It does not wait."""
+        pages = yield from self._pages(
+            lambda q, a: not a.queue.items.items and after(q.queue.page, a.queue.items.next), page={"limit": 1}
+        )
+        items = pages[-1].queue.items.items
+        return (yield from self._context.decode(items[0].value)) if items else default
 
     @operation
     def receive(self, timeout: float | None = None) -> Plan[Delivery[M]]:
@@ -146,35 +160,50 @@ class Queue(SharedObject[M]):
         leftovers = self._context.link.leftovers
         values = leftovers.take(self.id, most)
         try:
-            return (yield from self._context.decode_all(values))
-        except BaseException as error:
-            if not isinstance(error, DecodingError):
-                leftovers.keep(self.id, values)
+            items = yield from self._context.decode_all(values)
+        except self._undecodable:
+            self._done_with(self._context.link.session, values)
             raise
+        except BaseException:
+            leftovers.keep(self.id, values)
+            raise
+        self._done_with(self._context.link.session, values)
+        return items
 
     def _fetch(self, most: int, timeout: int | None, deliver: bool) -> Plan[list[Any]]:
-        owner = self._context.runner.owner()
+        owner, leftovers = self._context.runner.owner(), self._context.link.leftovers
+        while earlier := leftovers.undecided(self.id):  # its items come first
+            with contextlib.suppress(HoldfastError):
+                yield Sleep(0.001) if earlier.done() else Request(None, sent=earlier)
         get = {"max": min(most, PAGE), "timeout_nanos": timeout, "owner_tag": owner, "deliver": deliver}
         request = Request(self._command(get=get), True, self._return if deliver else self._put_back)
-        items = (yield request).queue.items.items
-        decode = self._context.decode_each if deliver else self._context.decode_all
+        request.message.retain_results = self._retains
+        taken: list[pb.Value] = []
         try:
-            values = yield from decode([item.value for item in items])
-        except DecodingError:
-            raise  # it carries the items
-        except BaseException:
-            request.call.abandon()
+            items = (yield request).queue.items.items
+            taken = [item.value for item in items]
+            values = yield from (self._context.decode_each if deliver else self._context.decode_all)(taken)
+        except BaseException as error:
+            if taken and isinstance(error, self._undecodable):  # a DecodingError carries the items
+                self._done_with(request.call.session, taken)
+            elif request.sent:
+                leftovers.abandon(self.id, request.call)
             raise
         if deliver:
             return [Delivery(self, request.call.session, *each) for each in zip(items, values, strict=True)]
+        self._done_with(request.call.session, taken)
         return values
+
+    def _done_with(self, session: Session, values: list[pb.Value]) -> None:
+        """Runs when taken items are decoded or have returned. It must not block."""
 
     def _return(self, reply: pb.Reply, session: Session) -> None:
         ids = [item.id for item in reply.queue.items.items]
         session.submit(pb.Command(queue={"object": self.id, "nack": {"ids": ids}}))
 
     def _put_back(self, reply: pb.Reply, session: Session) -> None:
-        self._context.link.leftovers.put_back(session, self.id, [item.value for item in reply.queue.items.items])
+        link = self._context.link
+        link.leftovers.put_back(session, self.id, reply.queue.items.items, link.limits.cluster_version, self._done_with)
 
     def _settle(self, deliveries: list[Delivery[M]], verb: str, **fields: Any) -> Plan[None]:
         def settled(*_: object) -> None:

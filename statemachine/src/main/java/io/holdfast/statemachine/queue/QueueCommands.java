@@ -56,6 +56,9 @@ final class QueueCommands {
         if (refusal != null) {
             return refusal;
         }
+        if (QueueReturns.areIn(put)) {
+            return new QueueReturns(queue).restore(put);
+        }
         int count = put.getValuesCount();
         if (put.getBeyondMaxsize() || (queue.row.getPutters().getLength() == 0 && queue.hasRoomFor(count))) {
             for (Value value : put.getValuesList()) {
@@ -85,6 +88,9 @@ final class QueueCommands {
             if (refusal != null) {
                 return refusal;
             }
+        }
+        if (QueueReturns.areIn(put)) {
+            return new QueueReturns(queue).refusal(put);
         }
         if (queue.row.getState() != State.OPEN) {
             return QueueWaiters.shutDown();

@@ -126,7 +126,7 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
         if (reply.getReturnable().getDelivered()) {
             queue.deliveries().takeBack(session, items);
         } else {
-            queue.takeBack(items);
+            queue.takeBack(new QueueReturns(queue).withFreeIds(items));
         }
         queue.settle();
     }

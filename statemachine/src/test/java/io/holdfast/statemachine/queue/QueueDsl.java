@@ -74,6 +74,15 @@ public final class QueueDsl implements KindDsl {
         List<String> rest = within < 0 ? words : words.subList(0, within);
         return switch (verb) {
             case "put" -> put(object, rest.stream().map(script::value).toList(), timeout);
+            case "return" -> {
+                Command.Builder put = command(script, "put", object, rest.subList(1, rest.size()));
+                ids(rest)
+                        .forEach(id -> put.getQueueBuilder()
+                                .getPutBuilder()
+                                .addReturnedIds(id)
+                                .addReturnedDeliveries(0));
+                yield put;
+            }
             case "get" -> get(object, first(rest), timeout);
             case "receive" -> receive(object, first(rest), timeout);
             case "ack" -> acknowledge(object, ids(rest));

@@ -124,6 +124,8 @@ public final class RareOperations {
         done(queue + " ack { ids: " + first + " } }");
         done(queue + " nack { ids: " + (first + 1) + " } }");
         done(queue + " get { max: 1 } }");
+        done(queue + " put { values { integer: 1 } returned_ids: " + (first + 2) + " returned_deliveries: 0 } }");
+        done(queue + " get { max: 1 } }");
         done(queue + " task_done { count: 1 } }");
         done(queue + " remove { value { integer: 1 } after: " + (first + 3) + " } }");
         done(queue + " remove_item { id: " + (first + 3) + " } }");
