@@ -46,6 +46,10 @@ public final class DevCommand extends Subcommand {
             description = "Keeps the data in this folder. Default: a temporary folder, which is deleted at the end.")
     private @Nullable Path data;
 
+    /** Folder of a {@link PrivateNode}. It stops when its standard input is closed. */
+    @Option(names = "--private", hidden = true)
+    private @Nullable Path privateFolder;
+
     @Override
     public Integer call() throws IOException, NodeStartException, InterruptedException {
         if (port < 0 || port > MAX_PORT) {
@@ -54,22 +58,37 @@ public final class DevCommand extends Subcommand {
         if (port == 0 && data != null) {
             throw usage("a data folder stores its ports, so --data needs a --port other than 0");
         }
-        Path folder = data != null ? data : Files.createTempDirectory("holdfast-dev-");
+        if (privateFolder != null && data != null) {
+            throw usage("a private node does not sync its data, so it takes no --data");
+        }
+        Path folder = data != null ? data : temporaryFolder();
         try {
             ClusterConfig cluster = ConfigReader.singleNode(port(0), port(RAFT_OFFSET), port(HTTP_OFFSET), folder);
             new NodeLog().apply(cluster.logging());
-            serve(cluster.forNode("n1"), () -> cleanUp(folder));
+            NodeConfig config = cluster.forNode("n1");
+            if (privateFolder != null) {
+                StdinWatch.haltAtEnd();
+                config = new PrivateNode(privateFolder).configure(config);
+            }
+            serve(config, () -> cleanUp(folder));
             return ExitCode.FAILED; // after a signal, the shutdown hook ends the process with 0
         } finally {
             cleanUp(folder);
         }
     }
 
+    private Path temporaryFolder() throws IOException {
+        return privateFolder != null
+                ? Files.createTempDirectory(privateFolder, "data-")
+                : Files.createTempDirectory("holdfast-dev-");
+    }
+
     private int port(int offset) {
         return port == 0 ? FreePorts.next().port() : port + offset;
     }
 
-    private void serve(NodeConfig config, Runnable afterClose) throws NodeStartException, InterruptedException {
+    private void serve(NodeConfig config, Runnable afterClose)
+            throws IOException, NodeStartException, InterruptedException {
         Ports.requireFree(config.self());
         Node node = Node.start(config);
         NodeShutdown shutdown = NodeShutdown.onSignal(node, afterClose);
@@ -77,9 +96,12 @@ public final class DevCommand extends Subcommand {
             if (!Polling.within(PATIENCE, node::isServing)) {
                 throw new CommandFailedException("the node is not ready after a minute: " + node.notReady());
             }
+            if (privateFolder != null) {
+                new PrivateNode(privateFolder).announce(config);
+            }
             report(config);
             node.awaitTermination();
-        } catch (CommandFailedException e) {
+        } catch (CommandFailedException | IOException e) {
             node.close();
             throw e;
         } finally {

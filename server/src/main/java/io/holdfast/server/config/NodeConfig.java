@@ -33,6 +33,25 @@ public record NodeConfig(
         return members.stream().filter(member -> member.name().equals(name)).findFirst();
     }
 
+    /** Returns this configuration for a single node whose data ends with its process, with other security settings. */
+    public NodeConfig disposable(SecurityConfig secured) {
+        Raft unsynced =
+                new Raft(raft.electionMin(), raft.electionMax(), raft.entriesInFlight(), raft.entryBytes(), true);
+        return new NodeConfig(
+                cluster,
+                self,
+                members,
+                insecure,
+                sessions,
+                limits,
+                unsynced,
+                snapshots,
+                disk,
+                maxVersion,
+                meteredQueues,
+                secured);
+    }
+
     /** Returns the addresses that another node has for this one alone; empty if there are none. */
     public Optional<AdvertisedAddresses.Route> routeTo(String node) {
         return member(node).map(member -> member.advertised().routes().get(self.name()));
@@ -99,8 +118,15 @@ public record NodeConfig(
      * @param electionMax maximum of that time
      * @param entriesInFlight maximum number of entries that the gateway has appended and that are not applied yet
      * @param entryBytes maximum size of an entry with several requests
+     * @param disposable whether the node is alone and never restarts, so that commits need not wait for a sync
      */
-    public record Raft(Duration electionMin, Duration electionMax, int entriesInFlight, int entryBytes) {}
+    public record Raft(
+            Duration electionMin, Duration electionMax, int entriesInFlight, int entryBytes, boolean disposable) {
+        /** Creates the settings of a durable log. */
+        public Raft(Duration electionMin, Duration electionMax, int entriesInFlight, int entryBytes) {
+            this(electionMin, electionMax, entriesInFlight, entryBytes, false);
+        }
+    }
 
     /**
      * Conditions for snapshots. The first one that is met causes a snapshot.

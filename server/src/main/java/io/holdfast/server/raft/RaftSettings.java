@@ -27,6 +27,12 @@ final class RaftSettings {
         elections(properties, config.raft());
         log(properties, config.raft(), config.limits().memory().logCacheBytes());
         snapshots(properties);
+        if (config.raft().disposable()) {
+            RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, true);
+            // No other node can lead, so the first election need not wait for one.
+            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, duration(Duration.ofMillis(20)));
+            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, duration(Duration.ofMillis(40)));
+        }
         return properties;
     }
 
