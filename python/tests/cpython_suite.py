@@ -16,12 +16,8 @@ import unittest
 METHODS = ("fork", "spawn", "forkserver")
 CLASSES = ("WithManager", "TestSyncManagerTypes", "TestInitializers", "TestManagerExceptions")
 TEST_SECONDS = 300
-CUSTOM = "it registers custom classes, which Holdfast refuses"
 # docs/python-managers.md has the same list.
 NOT_APPLICABLE = {
-    "WithManagerTestMyManager.test_mymanager": CUSTOM,
-    "WithManagerTestMyManager.test_mymanager_context": CUSTOM,
-    "WithManagerTestMyManager.test_mymanager_context_prestarted": CUSTOM,
     "WithManagerTestRemoteManager.test_remote": "it expects XML-RPC to turn a tuple into a list, and refuse a function",
 }
 

@@ -194,6 +194,7 @@ def test_auto_release_lets_only_the_holding_process_release(endpoints):
 def test_item_returns_if_an_interrupt_arrives_with_it(manager, monkeypatch, shuts_down):
     queue, wait = manager.Queue(), Call.wait
     queue.put("item")
+    queue.put("next")
     if shuts_down:
         queue.shutdown()
 
@@ -206,7 +207,8 @@ def test_item_returns_if_an_interrupt_arrives_with_it(manager, monkeypatch, shut
 
     monkeypatch.setattr(Call, "wait", interrupted)
     pytest.raises(KeyboardInterrupt, queue.get)
-    assert queue.get(timeout=60) == "item"
+    assert [queue.get_nowait(), queue.get_nowait()] == ["item", "next"]
+    queue.task_done()
     queue.task_done()
     queue.join()
 
@@ -214,3 +216,31 @@ def test_item_returns_if_an_interrupt_arrives_with_it(manager, monkeypatch, shut
 def test_pickle_has_no_credentials(endpoints):
     with Manager(endpoints=endpoints, token="very-secret") as manager:
         assert b"very-secret" not in pickle.dumps(manager.list())
+
+
+def test_stored_end_of_a_pipe_works_until_it_is_removed(hasty):
+    near, far = fork.Pipe()
+    peers = hasty.dict(a=far, b=(1j, far))
+    far.close()
+    peers["a"].send(1)
+    assert exit_code(start(lambda: peers["a"].send(2))) == 0
+    peers["b"][1].send(3)
+    peers.pop("b")[1].send(4)
+    del peers["a"]
+    assert [near.recv() for _ in range(4)] == [1, 2, 3, 4]
+    pytest.raises(EOFError, near.recv)
+
+
+def test_stored_end_of_a_pipe_ends_with_its_writer(manager):
+    peers = manager.list()
+    assert exit_code(start(peers.extend, fork.Pipe())) == 0
+    with pytest.raises(OSError, match="process that stored it has ended"):
+        peers[0]
+
+
+def test_condition_accepts_a_lock_that_another_process_has_acquired(manager):
+    condition = manager.Condition(manager.Lock())
+    pytest.raises(RuntimeError, condition.notify)
+    assert exit_code(start(condition.acquire)) == 0
+    assert not condition.wait(0)
+    condition.release()

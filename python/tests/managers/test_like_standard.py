@@ -38,6 +38,10 @@ m.dict(m.dict(a=[1]), b=2).copy()
 m.dict(1)
 copy.deepcopy(m.dict(a=m.list([1])))
 m.dict(dict.fromkeys(range(10_001))).keys()
+l = m.list(range(9)); [(x, l.remove(x)) for x in l], l[:]
+l = m.list([1]); [x < 5 and l.append(x + 1) for x in l], list(l)
+l = m.list([1, 2]); i = iter(l); next(i), list(copy.copy(i)), list(i), l.append(3), list(i)
+list(m.list(range(2_500))), list(m.list()), list(m.Array('u', 'abc')), [len(x) for x in m.list(['', 'x' * 2**21, ''])]
 m.list()['a']
 m.list()[::0]
 l = m.list([1]); l[:] = 1

@@ -75,6 +75,25 @@ if __name__ == "__main__":
     assert "cannot be read" in python(*RUN, tmp_path / "missing.py").communicate()[1]
 
 
+def test_run_takes_a_module(endpoints, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "package").mkdir()
+    (tmp_path / "package/program.py").write_text("""
+import multiprocessing, sys
+def add(items):
+    items.append(__package__)
+if __name__ == "__main__":
+    items = multiprocessing.Manager().list(sys.argv[1:])
+    child = multiprocessing.get_context("spawn").Process(target=add, args=[items])
+    child.start()
+    child.join()
+    print(*items, sys.argv[0] == __file__, items._referent.anchor.place.pipeline)
+""")
+    program = python(*RUN, "--pipeline", "-m", "package.program", "-m", HOLDFAST_ENDPOINTS=endpoints)
+    assert program.communicate() == ("-m package True True\n", "")
+    assert "No module named missing" in python(*RUN, "-m", "missing").communicate()[1]
+
+
 @pytest.fixture
 def temporary(tmp_path, monkeypatch, holdfast_command):
     """The folder for private nodes, with `holdfast` on the PATH."""
@@ -84,7 +103,7 @@ def temporary(tmp_path, monkeypatch, holdfast_command):
     return tmp_path
 
 
-def test_private_node_needs_its_certificate_and_stops_with_the_last_manager(temporary):
+def test_private_node_needs_its_certificate_and_serves_later_managers(temporary):
     with Manager() as first:
         with Manager() as second:
             shared = first.list([second.list([1])])
@@ -92,6 +111,9 @@ def test_private_node_needs_its_certificate_and_stops_with_the_last_manager(temp
         settings = dataclasses.replace(first._anchor.settings, cert=None, key=None, connect_timeout=1)
         with closing(Link(settings)) as link:
             pytest.raises(HoldfastError, link.connect)
+    with Manager() as later:
+        assert later._anchor.cluster == first._anchor.cluster
+    _node.PrivateNode.of_process().stop()  # as at exit
     assert not _node._listens(settings.endpoints[0])
     assert not list(temporary.iterdir())
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Managers with an address, and registered methods."""
 
+import functools
 import multiprocessing
 import os
 import queue
@@ -8,8 +9,9 @@ import threading
 
 import pytest
 
+from holdfast import managers
 from holdfast._core import pb
-from holdfast.managers import BaseManager, DictProxy, RemoteError
+from holdfast.managers import BaseManager, DictProxy, NotReplicatedWarning, RemoteError, SyncManager, _claim, _registry
 
 
 @pytest.fixture(autouse=True)
@@ -17,8 +19,8 @@ def environment(endpoints, monkeypatch):
     monkeypatch.setenv("HOLDFAST_ENDPOINTS", endpoints)
 
 
-def manager(address, authkey=b"key", **functions):
-    class Own(BaseManager):
+def manager(address, authkey=b"key", base=BaseManager, **functions):
+    class Own(base):
         pass
 
     for typeid, function in functions.items():
@@ -78,15 +80,105 @@ def test_server_uses_its_queue_directly(name):
     pytest.raises(ConnectionRefusedError, client.connect)
 
 
-@pytest.mark.parametrize(
-    ("function", "reason"),
-    [
-        (queue.LifoQueue, "LifoQueue is a custom class"),
-        (lambda: range(1), "range is a custom class"),
-        (lambda key: [], "needs arguments"),
-        (lambda: [], "another object each time"),
-    ],
-)
-def test_code_that_would_run_in_the_server_is_refused(function, reason):
-    with pytest.raises(TypeError, match=f"cannot serve 'thing'.*{reason}"):
-        manager(None, thing=function).start()
+def test_second_server_is_refused_and_changes_nothing(monkeypatch):
+    monkeypatch.setattr(_claim, "MARGIN_SECONDS", -60)
+    items = [1]
+    with manager(("127.0.0.1", 0), items=lambda: items) as first:
+        with pytest.raises(OSError, match=f"runs in process {os.getpid()}"):
+            manager(("127.0.0.2", first.address[1]), items=lambda: items).start()
+        assert first.items()[:] == [1]
+
+
+def test_replaced_server_leaves_the_objects_to_its_successor(name, link):
+    with manager(name) as first:
+        successor = {"key": {"text": "server"}, "value": {"text": "another"}}
+        link.call(pb.Command(dict={"object": first._anchor.place.id, "put": successor}))
+    assert link.call(pb.Command(delete={"name": f"python/{name}"})).decided
+
+
+class Box:
+    def fill(self, items):
+        items.append("filled")
+
+
+@pytest.mark.parametrize("address", [None, ("127.0.0.1", 0)])
+def test_other_types_are_hosted_beside_replicated_ones(address):
+    jobs = queue.Queue()
+    functions = {"jobs": lambda: jobs, "add": lambda job: jobs.put(job), "Box": Box, "Lifo": queue.LifoQueue}
+    server = manager(address, None, SyncManager, **functions)
+    with pytest.warns(NotReplicatedWarning, match="jobs, add, Box, Lifo") as warnings, server:
+        client = manager(server.address, None, **dict.fromkeys(functions))
+        client.connect()
+        client.add(1)
+        assert client.jobs().get_nowait() == 1
+        stored = server.list([server.Lifo()])
+        assert stored[0].empty() and stored._referent
+        client.Box().fill(stored)
+        assert stored[1] == "filled"
+    assert [each.category for each in warnings].count(NotReplicatedWarning) == 1
+    assert not server._process.is_alive()
+
+
+def test_manager_with_only_hosted_types_needs_no_node(monkeypatch):
+    monkeypatch.delenv("HOLDFAST_ENDPOINTS")
+    monkeypatch.setenv("PATH", "")
+    with pytest.warns(NotReplicatedWarning), manager(("127.0.0.1", 0), Heap=queue.PriorityQueue) as server:
+        client = manager(server.address, Heap=None)
+        client.connect()
+        assert client.Heap().empty()
+
+
+def test_server_hosts_its_own_objects():
+    reader, writer = multiprocessing.Pipe()
+
+    def serve():
+        jobs = queue.LifoQueue()
+        with pytest.warns(NotReplicatedWarning):
+            server = manager(("127.0.0.1", 0), jobs=lambda: jobs).get_server()
+        jobs.put("job")
+        writer.send(server.address)
+        threading.Thread(target=lambda: (writer.recv(), server.stop_event.set())).start()
+        server.serve_forever()
+
+    process = multiprocessing.get_context("fork").Process(target=serve, daemon=True)
+    process.start()
+    client = manager(reader.recv(), jobs=None)
+    client.connect()
+    assert client.jobs().get_nowait() == "job"
+    reader.send("stop")
+    process.join()
+    pytest.raises(ConnectionRefusedError, client.connect)
+
+
+def test_start_calls_only_functions_that_return_a_stored_object():
+    items, count, lazy = [[1]], 0, None
+
+    def logs():
+        print("called")
+        return items
+
+    def creates():
+        nonlocal lazy
+        if lazy is None:
+            lazy = queue.Queue()
+        return lazy
+
+    def counts():
+        nonlocal count
+        count += 1
+        return count
+
+    def chooses(index=0):
+        return items[index]
+
+    def is_hosted(function):
+        return _registry.resolve({"a": (function, None, None)})["a"] is _registry.HOSTED
+
+    assert not any(map(is_hosted, [logs, creates, lambda at=0: items[at], functools.partial(lambda x: x, items), dict]))
+    assert all(map(is_hosted, [counts, chooses, items.pop, lambda: items.pop(), lambda: [], lambda: count]))
+    assert (items, count) == ([[1]], 0)
+
+
+def test_module_has_the_standard_names():
+    assert set(multiprocessing.managers.__all__) <= set(managers.__all__)
+    assert all(hasattr(managers, name) for name in dir(multiprocessing.managers) if not name.startswith("_"))

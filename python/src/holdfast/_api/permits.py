@@ -57,7 +57,7 @@ class Semaphore(SharedObject[M], Acquirable[bool, M]):
         held, lost = self._context.grants.take_permits(self.id, session, permits)
         try:
             if permits > lost:
-                yield Request(self._command(release={"permits": permits - lost}), session=session)
+                yield Request(self._command(release={"permits": permits - lost}), session=session if held else None)
         except SessionLostError:
             if not held:
                 raise

@@ -10,6 +10,7 @@ Proxies are thread-safe, can be pickled, and block during a failover. They unpic
 writers must be trusted. docs/python-managers.md lists the differences from the standard manager.
 """
 
+import multiprocessing.managers
 from multiprocessing.managers import (  # type: ignore[attr-defined]
     AcquirerProxy,
     ArrayProxy,
@@ -22,11 +23,15 @@ from multiprocessing.managers import (  # type: ignore[attr-defined]
     Namespace,
     NamespaceProxy,
     RemoteError,
+    SharedMemoryManager,
+    Token,
     ValueProxy,
 )
+from typing import Any
 
 from holdfast.managers._anchor import ManagerShutDownError
 from holdfast.managers._hashed import SetProxy
+from holdfast.managers._hosting import NotReplicatedWarning
 from holdfast.managers._manager import BaseManager, Manager, SyncManager
 from holdfast.managers._queue import ShutDown
 
@@ -44,9 +49,23 @@ __all__ = [
     "ManagerShutDownError",
     "Namespace",
     "NamespaceProxy",
+    "NotReplicatedWarning",
     "RemoteError",
     "SetProxy",
+    "SharedMemoryManager",
     "ShutDown",
     "SyncManager",
+    "Token",
     "ValueProxy",
 ]
+
+
+def __getattr__(name: str) -> Any:
+    """Returns the other names of the standard module, such as MakeProxyType. They depend on the version of Python."""
+    if name.startswith("_") or not hasattr(multiprocessing.managers, name):
+        raise AttributeError(f"module 'holdfast.managers' has no attribute {name!r}")
+    return getattr(multiprocessing.managers, name)
+
+
+def __dir__() -> list[str]:
+    return sorted({*globals(), *(name for name in dir(multiprocessing.managers) if not name.startswith("_"))})

@@ -11,23 +11,25 @@ round of that thread repairs the result of a race.
 
 from __future__ import annotations
 
-import contextlib
 import dataclasses
 import os
 import threading
 import time
 import weakref
-from collections.abc import Collection
-from multiprocessing import context, util
+from collections.abc import Callable, Collection, Mapping, Sequence
+from multiprocessing import context, current_process, util
 from typing import Any, NamedTuple
 
-from holdfast._core import pb
-from holdfast._core.call import GiveBack, log
+from holdfast._api.grants import Grants
+from holdfast._core import pb, threads
+from holdfast._core.call import log
 from holdfast._core.link import Link
 from holdfast._core.session import Session
 from holdfast._core.settings import Settings
-from holdfast.errors import HoldfastError, LockLostError, ObjectDeletedError, SessionLostError
+from holdfast.errors import ClientClosedError, HoldfastError, ObjectDeletedError, OtherClusterError, SessionLostError
 from holdfast.managers import _node
+from holdfast.managers._descriptors import Descriptors
+from holdfast.managers._runner import Runner
 
 LINGER_SECONDS = 60.0
 ROUND_SECONDS = 5.0
@@ -54,20 +56,19 @@ class Place(NamedTuple):
     auto_release: bool
     folder: str
     """Folder of the private node; empty for a cluster."""
-
-
-class Hold(NamedTuple):
-    """One hold of a lock that ends with its session."""
-
-    lock: int
-    thread: int
-    session: Session
+    pipeline: bool = False
+    prefers_pickles: bool = False
 
 
 class Anchor:
     """A manager's session and pins in this process."""
 
+    calls = 0
+    """Changes with each call of a proxy in this process."""
+
     def __init__(self, link: Link, cluster: str, place: Place) -> None:
+        from holdfast.managers._values import Values  # values have proxies, which have anchors
+
         self.link, self.cluster, self.place = link, cluster, place
         # A child that starts while there is no leader waits as long as its parent, which has a session.
         patience = max(link.settings.connect_timeout, link.settings.ttl)
@@ -75,6 +76,9 @@ class Anchor:
         self.referents: weakref.WeakValueDictionary[int, Any] = weakref.WeakValueDictionary()
         self.managers: weakref.WeakSet[object] = weakref.WeakSet()
         self._node_use = _node.use(place.folder) if place.folder else None
+        self.runner = Runner(link)
+        self.values: Values = Values(self)
+        self._descriptors: dict[int, Descriptors] = {}  # `setdefault` elects one
         self.reset()
         util.register_after_fork(self, Anchor._begin_process)
 
@@ -90,14 +94,20 @@ class Anchor:
 
     def reset(self) -> None:
         """Forgets everything that belongs to the parent process."""
-        self.holds: list[Hold] = []
+        self.runner.reset()
+        self.values.context.grants = Grants()
+        if inherited := self._descriptors.pop(0, None):
+            inherited.forget()
+        self.renew_claim: Callable[[], object] | None = None
+        self._handles: dict[int, list[tuple[Session, int]]] = {}  # by thread
         self.ended = threading.Event()
         self._process = os.urandom(8).hex()
         self._pinned: set[int] = set()
-        self._threads: dict[int, threading.Thread] = {}  # `setdefault` elects one
+        self._threads: dict[int, list[threading.Thread]] = {}  # `setdefault` elects one
         self._at_exit: util.Finalize[Any] | None = None
 
     def __reduce__(self) -> tuple[Any, ...]:
+        self.runner.pipeline.wait()  # the receiver must find the earlier writes
         fields = dict(vars(self.settings))
         if context.get_spawning_popen() is None:  # like an authkey, secrets go only to a child that starts
             fields.update(token=None, user=None, password=None)
@@ -108,36 +118,63 @@ class Anchor:
             f"The object no longer exists: its manager {self.place.name} has shut down, or no process has kept it."
         )
 
-    def call(self, command: pb.Command, waits: bool = False, give_back: GiveBack | None = None) -> pb.Reply:
-        return self.send(command, waits, give_back)[0]
-
-    def send(
-        self, command: pb.Command, waits: bool = False, give_back: GiveBack | None = None, repeats: bool = False
-    ) -> tuple[pb.Reply, Session]:
-        """Runs a command. `repeats` marks one that the end of a session undoes, so the next session can run it."""
-        thread = threading.get_ident()
-        # A holder stays with the session of its lock. This fences it: it changes nothing after it has lost the lock.
-        held = next((hold.session for hold in self.holds[:] if hold.thread == thread), None) if self.holds else None
-        session = held or self.link.session
+    def invoke(
+        self, function: Callable[..., Any], args: Sequence[Any] = (), kwds: Mapping[str, Any] | None = None
+    ) -> Any:
+        """Runs one call of a proxy or manager, and then drops the handles that it has needed."""
+        if not self._threads:
+            self.tend()
+        handles = self._handles
+        outer = handles.pop(threading.get_ident(), None) if handles else None  # pickling may call a proxy
         try:
-            return session.call(command, waits=waits, give_back=give_back), session
-        except SessionLostError as error:
-            if held:
-                raise LockLostError("The session has ended, so this thread has lost its lock. Release it.") from error
-            if not repeats:
-                raise
-        return self.send(command, waits, give_back)
+            return function(*args, **kwds) if kwds else function(*args)
+        except (ObjectDeletedError, ClientClosedError, OtherClusterError) as error:
+            raise self.gone() from error
+        finally:
+            Anchor.calls += 1
+            if handles:
+                for session, id in handles.pop(threading.get_ident(), ()):
+                    session.submit(pb.Command(drop={"object": id}))
+            if outer:
+                handles[threading.get_ident()] = outer
 
-    def query(self, query: pb.Query) -> pb.Answer:
-        with contextlib.suppress(SessionLostError):
-            return self.link.query(query)
-        return self.link.query(query)
+    def drop_later(self, session: Session, id: int) -> None:
+        """Drops a handle at the end of the caller's `invoke`."""
+        self._handles.setdefault(threading.get_ident(), []).append((session, id))
+
+    def create(self, parameters: pb.Parameters, name: str = "") -> pb.Opened:
+        """Opens a name, or creates an object that exists at least until the end of the caller's `invoke`."""
+        wanted = {"parameters": parameters}
+        command = pb.Command(open={"name": name, **wanted}) if name else pb.Command(create=wanted)
+        reply, session = self.runner.send(command)
+        self.drop_later(session, reply.opened.object)
+        return reply.opened
+
+    def inspect(self, id: int) -> pb.Inspection:
+        return self.runner.send(pb.Query(inspect={"object": id}))[0].inspection
+
+    def may_defer(self) -> bool:
+        """Returns whether another thread may send the caller's write: it needs neither handles nor a fence."""
+        if (self._handles and threading.get_ident() in self._handles) or (self.runner.holds and self.runner.fence()):
+            return False
+        return not current_process().daemon  # the workers of a Pool are terminated, and would lose their writes
+
+    def flush(self) -> None:
+        self.invoke(self.runner.pipeline.flush)
+
+    def descriptors(self) -> Descriptors:
+        if not self._descriptors and self._descriptors.setdefault(0, new := Descriptors()) is not new:
+            new.close()
+        return self._descriptors[0]
 
     def pin(self, objects: Collection[int]) -> None:
         """Blocks until these objects have pins. Raises ObjectDeletedError if one does not exist."""
         new = set(objects) - self._pinned
         for command in self._updates(new, self.place.keep):
-            self.send(command, repeats=True)
+            try:
+                self.link.call(command)
+            except SessionLostError:
+                self.link.call(command)
         self._pinned |= new
 
     def _updates(self, objects: Collection[int], seconds: float) -> list[pb.Command]:
@@ -167,10 +204,10 @@ class Anchor:
     def tend(self) -> None:
         """Starts the thread that maintains the pins, unless it runs."""
         if not self._threads and not self.link.closed:
-            thread = threading.Thread(target=self._run, name="holdfast-anchor", daemon=True)
-            if self._threads.setdefault(0, thread) is thread:
+            started: list[threading.Thread] = []
+            if self._threads.setdefault(0, started) is started:
                 self._begin_process()
-                thread.start()
+                started.append(threads.start("holdfast-anchor", self._run))
 
     def _begin_process(self) -> None:
         # A child of the fork server forgets its finalizers after it has unpickled its arguments.
@@ -181,6 +218,7 @@ class Anchor:
     def _run(self) -> None:
         keep, renewed = self.place.keep, float("-inf")
         while not self.ended.wait(min(ROUND_SECONDS, keep / 8)):
+            threads.stop_if_inherited()
             now = time.monotonic()
             renews = now - renewed >= min(LINGER_SECONDS, keep / 4)
             try:
@@ -204,9 +242,19 @@ class Anchor:
         unused = {each for each in self._pinned - wanted if each not in self.referents}
         self._write(unused, min(LINGER_SECONDS, self.place.keep))
         self._pinned -= unused
+        if renew_claim := self.renew_claim:
+            renew_claim()
+        if descriptors := self._descriptors.get(0):
+            descriptors.sweep(self.link)
 
     def _leave(self) -> None:
         """Runs when the process exits."""
+        try:
+            self.runner.pipeline.close()
+        finally:
+            self._unpin()
+
+    def _unpin(self) -> None:
         if not self.link.session.id:
             return
         for command in self._updates(list(self._pinned), min(LINGER_SECONDS, self.place.keep)):
@@ -228,9 +276,11 @@ class Anchor:
             self._at_exit.cancel()
         if self._node_use:
             self._node_use.close()
-        thread = self._threads.pop(0, None)
-        if thread and thread.is_alive() and thread is not threading.current_thread():
-            thread.join(CLOSE_SECONDS)
+        if descriptors := self._descriptors.pop(0, None):
+            descriptors.close()
+        for thread in self._threads.pop(0, ()):
+            if thread.is_alive() and thread is not threading.current_thread():
+                thread.join(CLOSE_SECONDS)
 
 
 def _rebuild(fields: dict[str, Any], place: Place) -> Anchor:
@@ -247,4 +297,11 @@ def _in_child() -> None:
         anchor.reset()
 
 
-os.register_at_fork(after_in_child=_in_child)
+def _before_fork() -> None:
+    for anchor in list(_anchors.values()):
+        anchor.runner.pipeline.wait()  # the child must find the earlier writes
+
+
+threads.after_fork(_in_child)
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_before_fork)

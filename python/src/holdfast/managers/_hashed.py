@@ -5,28 +5,16 @@ from __future__ import annotations
 
 import collections.abc
 import types
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from multiprocessing.reduction import ForkingPickler
 from typing import Any
 
+from holdfast import _api
 from holdfast._core import pb
 from holdfast.managers._anchor import Anchor
-from holdfast.managers._proxy import Referent, copied, standard
-from holdfast.managers._values import (
-    PAGE_ROWS,
-    Encoder,
-    attempts,
-    decode_keys,
-    decoded_pages,
-    fits,
-    in_batches,
-    optional,
-    pages,
-    read,
-    take,
-)
+from holdfast.managers._batches import fits, in_batches
+from holdfast.managers._proxy import ABSENT, Referent, attempts, copied, standard
 
-_ABSENT = object()
 SetProxy: Any = getattr(standard, "SetProxy", None) or collections.abc.MutableSet.register(
     type("SetProxy", (standard.BaseProxy,), {"__class_getitem__": classmethod(types.GenericAlias)})
 )
@@ -35,46 +23,47 @@ SetProxy: Any = getattr(standard, "SetProxy", None) or collections.abc.MutableSe
 
 def _returned(default: object) -> Any:
     """Returns a copy, as the standard manager does. A program may change it, and pass the original again."""
-    return default if default is None or default is _ABSENT else ForkingPickler.loads(ForkingPickler.dumps(default))
+    return default if default is None else ForkingPickler.loads(ForkingPickler.dumps(default))
+
+
+def _or_default(key: object, found: object, default: object) -> Any:
+    if found is ABSENT and default is ABSENT:
+        raise KeyError(key)
+    return _returned(default) if found is ABSENT else found
 
 
 class Dict(Referent):
-    kind, field, typeid, base = pb.KIND_DICT, "dict", "dict", standard.DictProxy
+    kind, operations, typeid, base = pb.KIND_DICT, _api.Dict, "dict", standard.DictProxy
+    shared: _api.Dict
     added = "__ior__ __or__ __ror__ __reversed__ fromkeys"
+    bulk_operation = "update"
+    pipelined = ("setitem",)
     _changes = 0
 
     @classmethod
     def publish(cls, anchor: Anchor, local: dict[Any, Any], name: str) -> Referent:
         return cls.create(anchor, name, lambda new: new.update(local), dict=pb.DictParameters())
 
-    def command(self, **operation: Any) -> pb.Command:
+    def _changing(self) -> _api.Dict:
         self._changes += 1
-        return super().command(**operation)
+        return self.shared
 
     def _key(self, key: object) -> pb.Value:
         if type(key) is not str:
             dict.fromkeys([key])  # raises if it is not hashable
-        return Encoder(self.anchor).key(key)
-
-    def _page(self, ask: Callable[[pb.Query], pb.Answer], after: int | None) -> tuple[Any, int]:
-        found = ask(self.query(page=pb.DictPage(after=after, limit=PAGE_ROWS))).dict.entries
-        return found.entries, found.next
-
-    def _take(self, **operation: Any) -> tuple[pb.Reply, list[Any]]:
-        return take(self.anchor, self.command(**operation), lambda reply: optional(reply.dict, "previous"))
+        return self.anchor.values.encode_key(key)
 
     def getvalue(self) -> dict[Any, Any]:
         return dict(self.items())
 
     def keys(self) -> list[Any]:
-        return decode_keys(entry.key for entry in pages(self.anchor, self._page))
+        return list(self.shared.keys())
 
     def values(self) -> list[Any]:
-        return decoded_pages(self.anchor, self._page, lambda entry: entry.value)[1]
+        return list(self.read_all(self.shared.values))
 
     def items(self) -> list[tuple[Any, Any]]:
-        entries, values = decoded_pages(self.anchor, self._page, lambda entry: entry.value)
-        return list(zip(decode_keys(entry.key for entry in entries), values, strict=True))
+        return list(self.read_all(self.shared.items))
 
     def iter(self) -> Iterator[Any]:
         return self._iterate(self._changes, self.keys())
@@ -89,53 +78,45 @@ class Dict(Referent):
             yield from keys[at : at + 1]
 
     def len(self) -> int:
-        return int(self.ask(size=pb.DictSize()).size)
+        return self.shared.size()
 
     def contains(self, key: object, /) -> bool:
-        return bool(self.ask(contains_key={"key": self._key(key)}).contains)
+        return self.shared.contains(self._key(key))
 
     def get(self, key: object, default: object = None, /) -> Any:
-        found = read(self.anchor, self.query(get={"key": self._key(key)}), lambda a: optional(a.dict.found, "value"))
-        return found[0] if found else _returned(default)
+        return _or_default(key, self.read(self.shared.get, self._key(key), ABSENT), default)
 
     def getitem(self, key: object, /) -> Any:
-        if (found := self.get(key, _ABSENT)) is _ABSENT:
-            raise KeyError(key)
-        return found
+        return self.get(key, ABSENT)
 
     def setitem(self, key: object, item: object, /) -> None:
-        with Encoder(self.anchor) as encode:
-            self.call(put={"key": self._key(key), "value": encode(item)})
+        shared, entry = self._changing(), (self._key(key), self.anchor.values.encode(item))
+        if not (self.anchor.place.pipeline and self.defers(entry)):
+            shared.put(*entry)
 
     def delitem(self, key: object, /) -> None:
-        if not self.call(remove={"key": self._key(key)}).dict.done:
+        if not self._changing().remove(self._key(key)):
             raise KeyError(key)
 
-    def pop(self, key: object, default: object = _ABSENT, /) -> Any:
-        _, found = self._take(remove={"key": self._key(key)})
-        if not found and default is _ABSENT:
-            raise KeyError(key)
-        return found[0] if found else _returned(default)
+    def pop(self, key: object, default: object = ABSENT, /) -> Any:
+        return _or_default(key, self.take(self._changing().pop, self._key(key), ABSENT), default)
 
-    def popitem(self) -> tuple[Any, Any]:
-        reply, found = self._take(pop_item=pb.DictPopItem())
-        return (decode_keys([reply.dict.key])[0], found[0]) if found else {}.popitem()
+    def popitem(self) -> Any:
+        return self.take(self._changing().popitem)
 
     def setdefault(self, key: object, default: object = None, /) -> Any:
-        with Encoder(self.anchor) as encode:
-            _, found = self._take(put_if_absent={"key": self._key(key), "value": encode(default)})
-        return found[0] if found else _returned(default)
+        value = self.anchor.values.encode(default)
+        found = self.take(self._changing().setdefault, self._key(key), value)
+        return _returned(default) if found is value else found
 
     def update(self, other: Any = (), /, **more: object) -> None:
-        with Encoder(self.anchor) as encode:
-            items = dict(copied(other), **more).items()
-            entries = [pb.MapEntry(key=encode.key(key), value=encode(item)) for key, item in items]
-            in_batches(entries, lambda batch: self.call(update={"entries": batch}))
+        values, items = self.anchor.values, dict(copied(other), **more).items()
+        in_batches([(values.encode_key(key), values.encode(item)) for key, item in items], self._changing().update)
 
     ior = update
 
     def clear(self) -> None:
-        self.call(clear=pb.DictClear())
+        self._changing().clear()
 
 
 def _operator(method: Callable[[Set, Any], None]) -> Callable[[Set, Any], None]:
@@ -149,7 +130,11 @@ def _operator(method: Callable[[Set, Any], None]) -> Callable[[Set, Any], None]:
 
 
 class Set(Referent):
-    kind, field, typeid, base = pb.KIND_SET, "set", "set", SetProxy
+    kind, operations, typeid, base = pb.KIND_SET, _api.Set, "set", SetProxy
+    shared: _api.Set
+    same = "pop clear"
+    bulk_operation = "update"
+    pipelined = ("add",)
     added = """
         __len__ __contains__ __iter__ __le__ __lt__ __ge__ __gt__ issubset issuperset isdisjoint copy
         __or__ __ror__ __ior__ union update __and__ __rand__ __iand__ intersection intersection_update
@@ -162,66 +147,48 @@ class Set(Referent):
         return cls.create(anchor, name, lambda new: new.update(local), set=pb.SetParameters())
 
     def _keys(self, *groups: Iterable[object]) -> list[pb.Value]:
-        return list(map(Encoder(self.anchor).key, set().union(*map(copied, groups))))
+        return list(map(self.anchor.values.encode_key, set().union(*map(copied, groups))))
 
-    def _sought(self, item: object) -> list[pb.Value]:
-        return self._keys([frozenset(item) if isinstance(item, set) else item])
-
-    def _read(self) -> tuple[set[Any], int]:
-        version = 0
-
-        def page(ask: Callable[[pb.Query], pb.Answer], after: int | None) -> tuple[Any, int]:
-            nonlocal version
-            answer = ask(self.query(page=pb.SetPage(after=after, limit=PAGE_ROWS))).set
-            version = answer.version
-            return answer.elements.elements, answer.elements.next
-
-        return set(decode_keys(pages(self.anchor, page))), version
-
-    def _send(self, field: str, keys: Sequence[pb.Value]) -> None:
-        in_batches(keys, lambda batch: self.call(update={field: batch}))
+    def _sought(self, item: object) -> pb.Value:
+        return self._keys([frozenset(item) if isinstance(item, set) else item])[0]
 
     def _replace(self, change: Callable[[set[Any]], set[Any]]) -> None:
         for _ in attempts():
-            old, version = self._read()
-            new = change(old)
+            version = self.ask(page={"limit": 1}).version
+            new = change(old := self.getvalue())
             remove, add = self._keys(old - new), self._keys(new - old)
             if not fits(remove + add):
-                self._send("remove", remove)
-                return self._send("add", add)
-            if old == new or self.call(if_version=version, update=pb.SetUpdate(remove=remove, add=add)).set.done:
+                in_batches(remove, self.shared.difference_update)
+                return in_batches(add, self.shared.update)
+            if old == new or self.call(if_version=version, update=pb.SetUpdate(remove=remove, add=add)).done:
                 return
 
     def getvalue(self) -> set[Any]:
-        return self._read()[0]
+        return set(iter(self.shared))
 
     def len(self) -> int:
-        return int(self.ask(size=pb.SetSize()).size)
+        return self.shared.size()
 
     def contains(self, item: object, /) -> bool:
-        return bool(self.ask(contains={"element": self._sought(item)[0]}).contains)
+        return self.shared.contains(self._sought(item))
 
     def add(self, item: object, /) -> None:
-        self.update([item])
+        (key,) = self._keys([item])
+        if not (self.anchor.place.pipeline and self.defers(key)):
+            self.shared.add(key)
 
     def discard(self, item: object, /) -> None:
-        self._send("remove", self._sought(item))
+        self.shared.discard(self._sought(item))
 
     def remove(self, item: object, /) -> None:
-        if not self.call(update={"remove": self._sought(item)}).set.removed:
+        if not self.shared.discard(self._sought(item)):
             raise KeyError(item)
 
-    def pop(self) -> Any:
-        return (decode_keys(optional(self.call(pop=pb.SetPop()).set, "popped")) or set()).pop()
-
-    def clear(self) -> None:
-        self.call(update={"clear": True})
-
     def update(self, *others: Iterable[object]) -> None:
-        self._send("add", self._keys(*others))
+        in_batches(self._keys(*others), self.shared.update)
 
     def difference_update(self, *others: Iterable[object]) -> None:
-        self._send("remove", self._keys(*others))
+        in_batches(self._keys(*others), self.shared.difference_update)
 
     def intersection_update(self, *others: Iterable[object]) -> None:
         sets = [set(copied(other)) for other in others]

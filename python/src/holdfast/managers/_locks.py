@@ -5,77 +5,84 @@ from __future__ import annotations
 
 import contextlib
 import threading
-from typing import Any
+from collections.abc import Iterator
+from typing import Any, cast
 
+from holdfast import _api
 from holdfast._core import pb
-from holdfast._core.session import Session
-from holdfast.errors import LockLostError, NotHeldError, SessionLostError
-from holdfast.managers._anchor import Anchor, Hold, nanos
+from holdfast._core.call import Call
+from holdfast.errors import LockLostError, NotHeldError, ObjectDeletedError
+from holdfast.managers._anchor import Anchor
 from holdfast.managers._proxy import Proxy, Referent, referent_of, standard
 
-_NOTIFIED_AT_ONCE = 1_000
+
+class _Lock(_api.Lock[_api.Blocking]):
+    def _current(self) -> _api.Hold:
+        """Returns the token 0 for a lock without an owner: any process may use the current grant for a Condition."""
+        if self._owned():
+            return super()._current()
+        hold = _api.Hold(self, threading.get_ident(), cast(Call, None), pb.LockAcquired())
+        self._context.grants.remove(hold)
+        return hold
+
+
+@contextlib.contextmanager
+def _held(otherwise: str) -> Iterator[None]:
+    """Leaves LockLostError to a lost session, and raises CPython's error for a lock that the caller does not hold."""
+    try:
+        yield
+    except (NotHeldError, LockLostError) as error:
+        if isinstance(error.__cause__, ObjectDeletedError):
+            raise error.__cause__ from None
+        if isinstance(error.__cause__ or error, NotHeldError):
+            raise RuntimeError(otherwise) from None
+        raise
 
 
 class Lock(Referent):
-    kind, field, typeid, base = pb.KIND_LOCK, "lock", "Lock", standard.AcquirerProxy
+    kind, typeid, base = pb.KIND_LOCK, "Lock", standard.AcquirerProxy
+    operations: Any = _Lock
     added = "locked"
+    shared: _api.Lock
 
     @classmethod
     def publish(cls, anchor: Anchor, local: object, name: str) -> Referent:
         ownership = pb.OWNERSHIP_SESSION if anchor.place.auto_release else pb.OWNERSHIP_NONE
         return cls.create(anchor, name, lock=pb.LockParameters(ownership=ownership))
 
-    def _has_owner(self) -> bool:
-        return bool(self.kind == pb.KIND_RLOCK or self.parameters.lock.ownership == pb.OWNERSHIP_SESSION)
-
-    def hold(self) -> Hold | None:
-        """Returns the hold that this thread would release. Any thread may release a Lock."""
-        holds = [hold for hold in self.anchor.holds[:] if hold.lock == self.id]
-        own = [hold for hold in holds if hold.thread == threading.get_ident()]
-        return own[-1] if own else holds[-1] if holds and self.kind == pb.KIND_LOCK else None
-
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         threading.Lock().acquire(blocking, timeout)  # checks the arguments
-        thread, has_owner = threading.get_ident(), self._has_owner()
-
-        def give_back(reply: pb.Reply, session: Session) -> None:
-            session.submit(self.command(release={"token": reply.lock.acquired.token, "owner_tag": thread}))
-
-        limit = 0 if not blocking else None if timeout == -1 else nanos(timeout)
-        command = self.command(acquire=pb.LockAcquire(timeout_nanos=limit, owner_tag=thread))
-        reply, session = self.anchor.send(command, True, give_back, repeats=True)
-        if reply.HasField("timed_out"):
-            return False
-        if has_owner:
-            self.anchor.holds.append(Hold(self.id, thread, session))
-        return True
+        has_owner = self.shared._owned()  # may ask the cluster, which must not fail after the grant
+        hold = self.shared.acquire(blocking, timeout)
+        if hold and has_owner:
+            self.anchor.runner.holds.append(hold)
+        elif hold:
+            hold._forget()  # another process may release it
+        return hold is not None
 
     def release(self) -> None:
-        if hold := self.hold():
-            self.anchor.holds.remove(hold)
-        session = hold.session if hold else self.anchor.link.session
+        holds = self.anchor.runner.holds
         try:
-            session.call(self.command(release={"owner_tag": threading.get_ident()}))
-        except SessionLostError as error:
-            if hold:
-                raise LockLostError("The session has ended, so the lock was released earlier.") from error
+            with _held("cannot release un-acquired lock" if self.kind == pb.KIND_RLOCK else "release unlocked lock"):
+                self.shared.release()
+        except RuntimeError:
+            if self.kind == pb.KIND_LOCK and self.shared._owned() and self.locked():
+                raise RuntimeError("With auto_release, only the process that holds a lock can release it.") from None
             raise
-        except NotHeldError as error:
-            if self.kind == pb.KIND_RLOCK:
-                raise RuntimeError("cannot release un-acquired lock") from None
-            if error.code == pb.HELD_BY_ANOTHER:
-                raise RuntimeError("With auto_release, only the process that holds a lock can release it.") from error
-            raise RuntimeError("release unlocked lock") from None
+        finally:
+            for hold in [each for each in holds[:] if each._released]:
+                with contextlib.suppress(ValueError):  # another thread was faster
+                    holds.remove(hold)
 
     def locked(self) -> bool:
-        return bool(self.inspect().lock.held)
+        return self.shared.locked()
 
     def repr(self) -> str:
         return f"<{'locked' if self.locked() else 'unlocked'} _thread.lock object at {self.id:#x}>"
 
 
 class RLock(Lock):
-    kind, typeid = pb.KIND_RLOCK, "RLock"
+    kind, typeid, operations = pb.KIND_RLOCK, "RLock", _api.RLock
 
     @classmethod
     def publish(cls, anchor: Anchor, local: object, name: str) -> Referent:
@@ -88,8 +95,9 @@ class RLock(Lock):
 
 
 class Condition(Referent):
-    kind, field, typeid, base = pb.KIND_CONDITION, "condition", "Condition", standard.ConditionProxy
+    kind, operations, typeid, base = pb.KIND_CONDITION, _api.Condition, "Condition", standard.ConditionProxy
     added = "locked"
+    shared: _api.Condition
     _lock: Lock | None = None
 
     @classmethod
@@ -118,31 +126,21 @@ class Condition(Referent):
     def locked(self) -> bool:
         return self.lock.locked()
 
-    def wait(self, timeout: float | None = None) -> bool:
-        command = self.command(owner_tag=threading.get_ident(), wait=pb.ConditionWait(timeout_nanos=nanos(timeout)))
-        hold = self.lock.hold()
-        call = (hold.session if hold else self.anchor.link).submit(command, waits=True)
-        try:
-            return bool(call.result().condition.woken.how == pb.ConditionWoken.NOTIFIED)
-        except NotHeldError:
-            raise RuntimeError("cannot wait on un-acquired lock") from None
-        except SessionLostError as error:
-            raise LockLostError("The session has ended during the wait, so the lock is not held.") from error
-        finally:
-            call.wait()  # as in `threading`, an interrupted caller gets the lock back, because it will release it
+    def _with_lock(self) -> _api.Condition:
+        self.shared.lock = self.lock.shared
+        return self.shared
 
-    def _notify(self, **which: int) -> int:
-        with contextlib.suppress(NotHeldError):
-            reply = self.call(owner_tag=threading.get_ident(), notify=pb.ConditionNotify(**which))
-            return int(reply.condition.notified.count)
-        raise RuntimeError("cannot notify on un-acquired lock")
+    def wait(self, timeout: float | None = None) -> bool:
+        with _held("cannot wait on un-acquired lock"):
+            return self._with_lock().wait(timeout)
 
     def notify(self, n: int = 1) -> None:
-        while self._notify(count=min(max(n, 0), _NOTIFIED_AT_ONCE)) == _NOTIFIED_AT_ONCE:
-            n -= _NOTIFIED_AT_ONCE
+        with _held("cannot notify on un-acquired lock"):
+            self._with_lock().notify(min(max(n, 0), 1 << 30))
 
     def notify_all(self) -> None:
-        self._notify(all=True)
+        with _held("cannot notify on un-acquired lock"):
+            self._with_lock().notify_all()
 
     def repr(self) -> str:
         return f"<Condition({self.lock.repr()}, {self.inspect().condition.waiters.total})>"

@@ -4,9 +4,10 @@
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import hashlib
+import importlib.util
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -28,6 +29,8 @@ _starting: Any = util.ForkAwareThreadLock()
 
 def use(folder: str) -> BinaryIO | None:
     """Returns a file that keeps the node running while it is open, or None if the node has stopped."""
+    import fcntl  # Windows lacks it
+
     with contextlib.suppress(FileNotFoundError, BlockingIOError), contextlib.ExitStack() as opened:
         file = opened.enter_context(open(Path(folder, "users"), "rb", buffering=0))
         fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
@@ -37,8 +40,7 @@ def use(folder: str) -> BinaryIO | None:
 
 
 def settings(folder: str, options: dict[str, Any]) -> Settings:
-    tls = Path(folder, "tls")
-    files = {"ca": f"{tls}/ca.pem", "cert": f"{tls}/client-root.pem", "key": f"{tls}/client-root.key"}
+    files = {"ca": f"{folder}/ca.pem", "cert": f"{folder}/own.pem", "key": f"{folder}/own.key"}
     return Settings((Path(folder, "endpoint").read_text(),), **{"connect_timeout": 60.0, **options, **files})
 
 
@@ -62,10 +64,21 @@ def _listens(endpoint: str) -> bool:
         return probe.connect_ex(("127.0.0.1", int(endpoint.rpartition(":")[2]))) == 0
 
 
+def _java_options() -> str:
+    """Returns options that shorten the start. The classes come from the installation, so they need no verification."""
+    given = " ".join(os.environ.get(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
+    collector = "" if re.search(r"\+Use\w+GC", given) else " -XX:+UseSerialGC"  # the JVM refuses two
+    return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote" + collector
+
+
 class PrivateNode:
-    """One node in a temporary folder, which the managers of one process share."""
+    """One node in a temporary folder, which the managers of one process share. It runs until that one exits."""
 
     def __init__(self) -> None:
+        if not importlib.util.find_spec("fcntl"):
+            raise ClusterUnavailableError(
+                "A private node does not run on Windows. Set HOLDFAST_ENDPOINTS to the addresses of a cluster."
+            )
         command = shutil.which("holdfast")
         if not command:
             raise ClusterUnavailableError(
@@ -73,72 +86,50 @@ class PrivateNode:
                 "addresses of a cluster, or install Java 17 or later and Holdfast, and add its folder bin to the PATH."
             )
         self.folder = tempfile.mkdtemp(prefix=_PREFIX)
-        self._managers = 1
         self._supervisor: subprocess.Popen[bytes] | None = None
         Path(self.folder, "users").touch()
         self._use = use(self.folder)
+        self.stop = util.Finalize(None, self._stop, exitpriority=-30)  # after the managers and anchors
         try:
             self._start(command)
         except BaseException:
-            self.release()
+            self.stop()
             raise
 
     @classmethod
-    def acquire(cls) -> PrivateNode:
-        """Returns the node of this process. Blocks until it listens. Each call needs one `release`."""
+    def of_process(cls) -> PrivateNode:
+        """Returns the node of this process, and starts one if none runs. Blocks until it serves."""
         with _starting:
-            if node := _nodes.get(os.getpid()):
-                node._managers += 1
-                if node._managers > 1:
-                    return node
-            node = _nodes[os.getpid()] = cls()
+            node = _nodes.get(os.getpid())
+            if not (node and node._supervisor and node._supervisor.poll() is None):
+                node = _nodes[os.getpid()] = cls()
             return node
 
-    def release(self) -> None:
-        """Stops the node and deletes its data, if no other manager uses it. Takes no lock: finalizers call it."""
-        self._managers -= 1
-        if self._managers == 0:
-            if _nodes.get(os.getpid()) is self:
-                del _nodes[os.getpid()]
-            if self._supervisor:
-                self._supervisor.terminate()
-                self._supervisor.wait()
-            if self._use:
-                self._use.close()
-            shutil.rmtree(self.folder, ignore_errors=True)
-
-    def _configure(self, command: str, config: Path) -> str:
-        with contextlib.ExitStack() as reserved:
-            ports = [reserved.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(3)]
-            client, raft, http = (f"127.0.0.1:{port.getsockname()[1]}" for port in ports)
-            text = f"cluster: private\nnodes:\n  n1: {{client: {client}, raft: {raft}, http: {http}, data: data}}\n"
-            config.write_text(text)
-            # Proxies unpickle their values, so other users of the machine must not reach the node.
-            tls = subprocess.run(
-                [command, "tls", "init", "--config", config], stdin=subprocess.DEVNULL, capture_output=True, text=True
-            )
-        if tls.returncode or "client-certificates: optional" not in tls.stdout:
-            raise ClusterUnavailableError(f"The private node did not start. {command} reports:\n{tls.stderr}")
-        config.write_text(text + tls.stdout.replace("client-certificates: optional", "client-certificates: required"))
-        Path(self.folder, "endpoint").write_text(client)
-        return client
+    def _stop(self) -> None:
+        if self._supervisor:
+            self._supervisor.terminate()
+            self._supervisor.wait()
+        if self._use:
+            self._use.close()
+        shutil.rmtree(self.folder, ignore_errors=True)
 
     def _start(self, command: str) -> None:
-        config = Path(self.folder, "holdfast.yaml")
-        endpoint = self._configure(command, config)
         supervisor = [sys.executable, "-I", "-S", str(Path(__file__).with_name("_supervisor.py")), self.folder]
         with open(Path(self.folder, "node.log"), "a+", errors="replace") as log:
             self._supervisor = subprocess.Popen(
-                [*supervisor, command, "node", "--config", config, "--node", "n1", "--while-stdin-open"],
+                [*supervisor, command, "dev", "--port=0", "--private", self.folder],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                env={"HOLDFAST_JAVA_OPTS": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", **os.environ},
+                env={"HOLDFAST_JAVA_OPTS": _java_options(), **os.environ},
                 start_new_session=True,  # the program may need its objects after Ctrl-C
             )
             deadline = time.monotonic() + START_SECONDS
-            while not _listens(endpoint):
+            while not Path(self.folder, "endpoint").exists():
                 if self._supervisor.poll() is not None or time.monotonic() > deadline:
                     log.seek(0)
-                    raise ClusterUnavailableError(f"The private node did not start. Its log:\n{log.read()[-4000:]}")
-                time.sleep(0.05)
+                    raise ClusterUnavailableError(
+                        "The private node did not start. It needs Holdfast 0.4 or later. Its log:\n"
+                        f"{log.read()[-4000:]}"
+                    )
+                time.sleep(0.02)

@@ -2,45 +2,84 @@
 """Proxies, and the referents that run their calls.
 
 The standard proxies pass each call to `_callmethod`. Here it goes to a `Referent`, which takes the place of the object
-in the standard manager's process. A referent often gets CPython's exception from the same call on a local object.
+in the standard manager's process. A referent runs the operations of `holdfast.Client`, and adds lifetimes and
+CPython's errors. It often gets such an error from the same call on a local object.
 """
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import multiprocessing.managers
+import time
 import types
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar, TypeVar
 
+from holdfast._codec import references
 from holdfast._core import pb
-from holdfast.errors import ClientClosedError, DecodingError, ObjectDeletedError, OtherClusterError
+from holdfast.errors import DecodingError, ObjectDeletedError, TransactionConflictError
 from holdfast.managers._anchor import Anchor
 
 standard: Any = multiprocessing.managers  # the stubs lack most of its proxies
 R = TypeVar("R", bound="Referent")
 _kinds: dict[int, type[Referent]] = {}
+T = TypeVar("T")
+ABSENT = object()
+FRESH_SECONDS = 0.005
+_PAGE_ITEMS = 1_000
+_ATTEMPTS = 100
+
+
+class OutdatedError(ObjectDeletedError):
+    """A value was replaced after it was read, and an object within it no longer exists."""
+
+
+def attempts() -> Iterator[int]:
+    """Bounds a loop that starts again after a concurrent change."""
+    yield from range(_ATTEMPTS)
+    raise TransactionConflictError(f"Others changed the object during each of {_ATTEMPTS} attempts. Use a lock.")
+
+
+class _Parameters:
+    """Reads the parameters of an object at their first use, so that unpickling a proxy needs no round trip."""
+
+    def __init__(self, anchor: Anchor, id: int, known: pb.Parameters) -> None:
+        self._anchor, self._id, self._known = anchor, id, known
+
+    def __getattr__(self, name: str) -> Any:
+        if self._known is None:
+            self._known = self._anchor.inspect(self._id).parameters
+        return vars(self).setdefault(name, getattr(self._known, name))
 
 
 class Referent:
     """One object of the cluster. Its methods have the names of the calls, without the outer underscores."""
 
     kind: ClassVar[int]
-    field: ClassVar[str]
-    """Name of the kind's field in commands, queries and their results."""
+    operations: Any
+    """The class of `holdfast.Client` for this kind. `shared` is its instance."""
     typeid: ClassVar[str]
     base: ClassVar[Any]
     """The standard proxy."""
     added: ClassVar[str] = ""
     """Methods that the standard proxy lacks in some version of Python."""
+    same: ClassVar[str] = ""
+    """Methods that are the client's operations, unchanged."""
+    pipelined: ClassVar[tuple[str, ...]] = ()
+    """Methods that call `defers`."""
+    bulk_operation: ClassVar[str]
+    """The operation that writes a list of their parts."""
 
     def __init_subclass__(cls) -> None:
         if "kind" in vars(cls):
             _kinds[cls.kind] = cls
 
-    def __init__(self, anchor: Anchor, id: int) -> None:
+    def __init__(self, anchor: Anchor, id: int, parameters: pb.Parameters = None) -> None:
         self.anchor, self.id = anchor, id
-        self._parameters: pb.Parameters = None
+        self.parameters = _Parameters(anchor, id, parameters)
+        self.shared: Any = self.operations(anchor.values.context, id, None, self.parameters)
+        vars(self).update({name: getattr(self.shared, name) for name in self.same.split()})
 
     @classmethod
     def publish(cls, anchor: Anchor, local: Any, name: str) -> Referent:
@@ -52,39 +91,66 @@ class Referent:
         cls: type[R], anchor: Anchor, name: str, fill: Callable[[R], object] | None = None, **parameters: Any
     ) -> R:
         wanted = pb.Parameters(**parameters)
-        operation = {"open": {"name": name, "parameters": wanted}} if name else {"create": {"parameters": wanted}}
-        reply, session = anchor.send(pb.Command(**operation), repeats=not name)
-        id = reply.opened.object
-        try:
-            self: R = anchor.referents.setdefault(id, cls(anchor, id))
-            anchor.pin([id])
-        finally:
-            session.submit(pb.Command(drop={"object": id}))
-        if fill and reply.opened.created:
+        opened = anchor.create(wanted, name)
+        self: R = anchor.referents.setdefault(opened.object, cls(anchor, opened.object, None if name else wanted))
+        anchor.pin([self.id])
+        if fill and opened.created:
             fill(self)
         return self
 
-    @property
-    def parameters(self) -> pb.Parameters:
-        if self._parameters is None:
-            self._parameters = self.inspect().parameters
-        return self._parameters
-
     def inspect(self) -> pb.Inspection:
-        return self.anchor.query(pb.Query(inspect={"object": self.id})).inspection
+        return self.anchor.inspect(self.id)
 
-    def command(self, **operation: Any) -> pb.Command:
-        return pb.Command(**{self.field: {"object": self.id, **operation}})
-
-    def query(self, **question: Any) -> pb.Query:
-        return pb.Query(**{self.field: {"object": self.id, **question}})
-
-    def call(self, **operation: Any) -> pb.Reply:
-        """Runs a command that does not wait."""
-        return self.anchor.call(self.command(**operation))
+    def call(self, **operation: Any) -> Any:
+        """Runs a command for which the client has no operation."""
+        return getattr(self.anchor.runner.send(self.shared._command(**operation))[0], self.shared._field)
 
     def ask(self, **question: Any) -> Any:
-        return getattr(self.anchor.query(self.query(**question)), self.field)
+        return getattr(self.anchor.runner.send(self.shared._ask(**question).message)[0], self.shared._field)
+
+    def take(self, operation: Any, *args: object) -> Any:
+        """Runs an operation, and retains the objects in its result until they have pins."""
+        step = operation.step(*args)
+        message = step._request.message
+        command = pb.Command(transaction={"then": [{"query": message}]}) if step._reads else message
+        command.retain_results = True
+        reply, session = self.anchor.runner.send(command)
+        if step._reads:
+            reply = reply.transaction.results[0].answer
+            values = [reply.dict.found.value, reply.namespace.found.value, reply.list.value, reply.value.value]
+        else:
+            values = [reply.dict.previous, reply.list.value]
+        for value in values:
+            for each in references(value):
+                self.anchor.drop_later(session, each.object)
+        return self.anchor.runner.run(step._finish(None, reply))
+
+    def read(self, operation: Any, *args: object) -> Any:
+        """Runs an operation that reads one value."""
+        try:
+            return operation(*args)
+        except OutdatedError:
+            return self.take(operation, *args)
+
+    def read_all(self, operation: Callable[[], T]) -> T:
+        """Runs an operation that reads pages, which a transaction cannot retain."""
+        for _ in attempts():
+            with contextlib.suppress(OutdatedError):
+                found = operation()
+                break
+        return found
+
+    @property
+    def bulk(self) -> Any:
+        return getattr(self.shared, self.bulk_operation)
+
+    def defers(self, part: Any, is_allowed: bool = True) -> bool:
+        """Leaves a write to the pipeline. Returns False, after the earlier writes, if the caller must send it."""
+        pipeline = self.anchor.runner.pipeline
+        if is_allowed and not pipeline.errors and self.anchor.may_defer() and pipeline.add(self, part):
+            return True
+        pipeline.flush()
+        return False
 
     def getvalue(self) -> Any:
         """Returns a local copy. Calls without a method of their own only read, and run on this copy."""
@@ -112,17 +178,55 @@ class Proxy(multiprocessing.managers.BaseProxy):
         referent = self._referent
         if methodname not in self._methods:
             raise standard.RemoteError(f"AttributeError: method {methodname!r} of {referent.typeid} is not exposed\n")
-        referent.anchor.tend()
+        anchor, name = referent.anchor, self._methods[methodname]
+        method = getattr(referent, name, None) or getattr(anchor.invoke(referent.getvalue), methodname)
+        if not anchor.place.pipeline or name in referent.pipelined:
+            return anchor.invoke(method, args, kwds)
         try:
-            method = getattr(referent, self._methods[methodname], None) or getattr(referent.getvalue(), methodname)
-            return method(*args, **kwds or {})
-        except (ObjectDeletedError, ClientClosedError, OtherClusterError) as error:
-            raise referent.anchor.gone() from error
+            anchor.flush()
+        except Exception:
+            if name == "release":  # a `with` block must not keep its lock
+                anchor.invoke(method, args, kwds)
+            raise
+        return anchor.invoke(method, args, kwds)
 
     def __reduce__(self) -> Any:
         referent = self._referent
         is_auto = type(self).__name__.startswith("AutoProxy")
         return _rebuild, (referent.anchor, referent.id, referent.kind, self._token.typeid, is_auto)
+
+
+class _Elements(Iterator[Any]):
+    """Iterates by index, as over a standard proxy, but reads ahead while the loop does nothing else.
+
+    It reads again after any call of a proxy in this process, and after the loop's body has run for 5 ms in total.
+    """
+
+    def __init__(self, proxy: Proxy) -> None:
+        self._proxy: Proxy | None = proxy
+        self._page: Sequence[Any] = ()
+        self._start = self._used = self._calls = 0
+        self._is_last = False
+        self._spent = self._left_at = 0.0
+
+    def __next__(self) -> Any:
+        if self._proxy is None:
+            raise StopIteration
+        self._spent += time.perf_counter() - self._left_at
+        is_fresh = self._calls == Anchor.calls and self._spent < FRESH_SECONDS
+        if not is_fresh or (self._used == len(self._page) and not self._is_last):
+            count = min(2 * self._used if is_fresh else self._used, _PAGE_ITEMS) or _PAGE_ITEMS
+            self._page, self._is_last = self._proxy._callmethod("#PAGE", (self._start + self._used, count))
+            self._start, self._used, self._calls, self._spent = self._start + self._used, 0, Anchor.calls, 0
+        if self._used == len(self._page):
+            self._proxy = None
+            raise StopIteration
+        self._used += 1
+        self._left_at = time.perf_counter()
+        return self._page[self._used - 1]
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _Elements, (self._proxy,), {"_start": self._start + self._used}
 
 
 def _forwarder(name: str) -> Callable[..., Any]:
@@ -142,13 +246,16 @@ def _proxy_type(kind: int, name: str) -> Any:
     added = referent.added.split()
     exposed = (*getattr(referent.base, "_exposed_", ()), *added)
     methods = {each: each.strip("_") for each in exposed}
-    members = {
+    members: dict[str, Any] = {
         **{each: _forwarder(each) for each in added},
         "__module__": "holdfast.managers",
         "__class_getitem__": classmethod(types.GenericAlias),
         "_exposed_": exposed,
         "_methods": {**methods, "#GETVALUE": "getvalue", "__repr__": "repr", "__str__": "repr"},
     }
+    if hasattr(referent, "page"):
+        members["__iter__"] = lambda self: _Elements(self)
+        members["_methods"]["#PAGE"] = "page"
     return type(name, (Proxy, referent.base), members)
 
 
@@ -162,7 +269,7 @@ def referent_of(anchor: Anchor, id: int, kind: int = 0) -> Any:
     """Returns the only referent of that object in this process. It has no pin yet."""
     if known := anchor.referents.get(id):
         return known
-    kind = kind or Referent(anchor, id).inspect().kind
+    kind = kind or anchor.inspect(id).kind
     if kind not in _kinds:
         raise DecodingError(f"Object {id} has the kind {kind}, which a manager lacks. Read it with holdfast.Client.")
     return anchor.referents.setdefault(id, _kinds[kind](anchor, id))

@@ -3,36 +3,47 @@
 
 from __future__ import annotations
 
-import contextlib
 import queue
 from typing import Any
 
+from holdfast import _api
+from holdfast._codec import references
 from holdfast._core import pb
 from holdfast._core.session import Session
 from holdfast.errors import OverReleaseError, QueueShutDownError
-from holdfast.managers._anchor import Anchor, nanos
+from holdfast.managers._anchor import Anchor
+from holdfast.managers._batches import in_batches
 from holdfast.managers._proxy import Referent, standard
-from holdfast.managers._values import Encoder, decode, in_batches, release, take
 
 ShutDown: type[Exception] = getattr(queue, "ShutDown", QueueShutDownError)
 """`queue.ShutDown`, or a substitute before Python 3.13."""
 _NEGATIVE = "'timeout' must be a non-negative number"
 
 
-def _items(reply: pb.Reply) -> list[pb.Value]:
-    return [item.value for item in reply.queue.items.items]
+class _Queue(_api.Queue[_api.Blocking]):
+    """Retains the objects in a taken item until they have pins, or until the item has returned."""
+
+    _undecodable = Exception  # the errors of unpickling reach the program unchanged
+    _retains = True
+
+    def _done_with(self, session: Session, values: list[pb.Value]) -> None:
+        for value in values:
+            for each in references(value):
+                session.submit(pb.Command(drop={"object": each.object}))
 
 
 class Queue(Referent):
-    kind, field, typeid, base = pb.KIND_QUEUE, "queue", "Queue", standard.BaseProxy
+    kind, operations, typeid, base = pb.KIND_QUEUE, _Queue, "Queue", standard.BaseProxy
+    shared: _Queue
     added = "put put_nowait get get_nowait qsize empty full task_done join shutdown"
+    same = "qsize empty full"
+    bulk_operation = "put_many"
+    pipelined = "put", "put_nowait"
 
     @classmethod
     def publish(cls, anchor: Anchor, local: queue.Queue[Any], name: str) -> Referent:
         def fill(new: Queue) -> None:
-            with Encoder(anchor) as encode:
-                values = [encode(item) for item in list(local.queue)]
-                in_batches(values, lambda batch: anchor.call(new.command(put={"values": batch}), waits=True))
+            in_batches([anchor.values.encode(item, read_once=True) for item in list(local.queue)], new.bulk)
 
         maxsize = int(-(-local.maxsize // 1)) if 0 < local.maxsize < 1 << 62 else 0
         return cls.create(anchor, name, fill, queue=pb.QueueParameters(maxsize=maxsize))
@@ -43,38 +54,21 @@ class Queue(Referent):
     def put(self, item: object, block: bool = True, timeout: float | None = None) -> None:
         if block and timeout is not None and timeout < 0 and self.parameters.queue.maxsize > 0:
             raise ValueError(_NEGATIVE)
-        with Encoder(self.anchor) as encode, contextlib.suppress(QueueShutDownError):
-            put = pb.QueuePut(values=[encode(item)], timeout_nanos=nanos(timeout) if block else 0)
-            if self.anchor.call(self.command(put=put), waits=True).HasField("timed_out"):
-                raise queue.Full
+        value = self.anchor.values.encode(item, read_once=True)
+        if self.anchor.place.pipeline and self.defers(value, not self.parameters.queue.maxsize):
             return
-        raise ShutDown
+        try:
+            self.shared.put(value, block, timeout)
+        except QueueShutDownError:
+            raise ShutDown from None
 
     def get(self, block: bool = True, timeout: float | None = None) -> Any:
         if block and timeout is not None and timeout < 0:
             raise ValueError(_NEGATIVE)
-        command = self.command(get=pb.QueueGet(max=1, timeout_nanos=nanos(timeout) if block else 0))
-        if items := self._left_over():
-            return items[0]
-        with contextlib.suppress(QueueShutDownError):
-            _, items = take(self.anchor, command, _items, waits=True, give_back=self._put_back, repeats=True)
-            if not items:
-                raise queue.Empty
-            return items[0]
-        self.anchor.link.leftovers.settle(self.id)
-        if items := self._left_over():
-            return items[0]
-        raise ShutDown
-
-    def _left_over(self) -> list[Any]:
-        values = self.anchor.link.leftovers.take(self.id, 1)
         try:
-            return values and decode(self.anchor, values)
-        finally:
-            release(self.anchor.link.session, values)
-
-    def _put_back(self, reply: pb.Reply, session: Session) -> None:
-        self.anchor.link.leftovers.put_back(session, self.id, _items(reply), release)
+            return self.shared.get(block, timeout)
+        except QueueShutDownError:
+            raise ShutDown from None
 
     def put_nowait(self, item: object) -> None:
         self.put(item, False)
@@ -82,23 +76,14 @@ class Queue(Referent):
     def get_nowait(self) -> Any:
         return self.get(False)
 
-    def qsize(self) -> int:
-        return int(self.ask(size=pb.QueueSize()).size)
-
-    def empty(self) -> bool:
-        return not self.qsize()
-
-    def full(self) -> bool:
-        return bool(0 < self.parameters.queue.maxsize <= self.qsize())
-
     def task_done(self) -> None:
         try:
-            self.call(task_done={"count": 1})
+            self.shared.task_done()
         except OverReleaseError:
             raise ValueError("task_done() called too many times") from None
 
     def join(self) -> None:
-        self.anchor.send(self.command(join=pb.QueueJoin()), waits=True, repeats=True)
+        self.shared.join()
 
     def shutdown(self, immediate: bool = False) -> None:
-        self.call(shutdown=pb.QueueShutdown(immediate=bool(immediate)))
+        self.shared.shutdown(bool(immediate))

@@ -2,13 +2,13 @@
 """The types of a manager, and the meaning of `register`.
 
 A registered function that returns one object becomes a named object. A registered standard type is another name for
-that type. The anchor records both, so a manager that only connects needs no callable.
+that type. Anything else is hosted by the standard server. The anchor records all three, so a manager that only connects
+needs no callable.
 """
 
 from __future__ import annotations
 
 import array
-import inspect
 import queue
 import threading
 import traceback
@@ -18,6 +18,7 @@ from holdfast._codec import reference
 from holdfast._core import pb
 from holdfast.managers import _cells, _hashed, _locks, _queue, _sequences, _signals
 from holdfast.managers._anchor import Anchor
+from holdfast.managers._callables import stored_object
 from holdfast.managers._proxy import Referent, copied, proxy_of, referent_of, standard
 
 FACTORIES: dict[str, Any] = {
@@ -44,35 +45,27 @@ _REFERENTS: dict[type, type[Referent]] = {
     set: _hashed.Set,
     queue.Queue: _queue.Queue,
 }
+HOSTED = object()
 
 
-def _refusal(typeid: str, reason: str) -> TypeError:
-    return TypeError(
-        f"Holdfast cannot serve {typeid!r}: {reason}, and nodes run no Python code. Register a type of SyncManager, "
-        "such as queue.Queue or dict, or a function without arguments that always returns the same object of such a "
-        "type. Keep custom classes on multiprocessing.managers."
-    )
+def resolve(registered: dict[str, tuple[Any, Any, Any]]) -> dict[str, Any]:
+    """Returns for each typeid the name of a standard type, the object that its function returns, or HOSTED.
 
-
-def resolve(typeid: str, function: Any, proxytype: Any) -> Any:
-    """Returns the name of a standard type, or the object that the function returns. Raises TypeError otherwise."""
-    if proxytype and proxytype is not _hashed.SetProxy and proxytype.__module__ != standard.__name__:
-        raise _refusal(typeid, f"{proxytype.__name__} is a custom proxy")
-    for name, factory in FACTORIES.items():
-        if function is factory:
-            return name
-    if isinstance(function, type):
-        raise _refusal(typeid, f"{function.__name__} is a custom class")
-    try:
-        inspect.signature(function).bind()
-    except (TypeError, ValueError):
-        raise _refusal(typeid, "its function needs arguments") from None
-    local = function()
-    if type(local) not in _REFERENTS:
-        raise _refusal(typeid, f"{type(local).__module__}.{type(local).__name__} is a custom class")
-    if function() is not local:
-        raise _refusal(typeid, "its function returns another object each time")
-    return local
+    Hosted code may use the objects that other functions return. So if anything is hosted, all functions are.
+    """
+    types, objects, hosts = {}, {}, False
+    for typeid, (function, proxytype, method_to_typeid) in registered.items():
+        if function is None:
+            continue
+        is_standard = proxytype in (None, _hashed.SetProxy) or proxytype.__module__ == standard.__name__
+        if method_to_typeid or not is_standard:
+            hosts = True
+        elif name := next((name for name, factory in FACTORIES.items() if function is factory), None):
+            types[typeid] = name
+        elif not hosts:
+            objects[typeid] = stored_object(function, _REFERENTS, FACTORIES)
+            hosts = objects[typeid] is None
+    return {**(dict.fromkeys(registered, HOSTED) if hosts else objects), **types}
 
 
 def announce(anchor: Anchor, resolved: dict[str, Any], redirects: bool) -> list[str]:
@@ -83,7 +76,9 @@ def announce(anchor: Anchor, resolved: dict[str, Any], redirects: bool) -> list[
     referents: dict[int, Referent] = {}
     entries, names = [], []
     for typeid, local in resolved.items():
-        if isinstance(local, str):
+        if local is HOSTED:
+            value = pb.Value(boolean=True)
+        elif isinstance(local, str):
             value = pb.Value(text=local)
         else:
             if id(local) not in referents:
@@ -97,18 +92,22 @@ def announce(anchor: Anchor, resolved: dict[str, Any], redirects: bool) -> list[
                 vars(local).update({method: getattr(proxy, method) for method in proxy._exposed_})
         entries.append(pb.MapEntry(key={"text": "type/" + typeid}, value=value))
     entries.append(pb.MapEntry(key={"text": "started"}, value={"boolean": True}))
-    anchor.call(pb.Command(dict={"object": anchor.place.id, "update": {"entries": entries}}))
+    anchor.runner.send(pb.Command(dict={"object": anchor.place.id, "update": {"entries": entries}}))
     return names
 
 
 def lookup(anchor: Anchor, typeid: str, args: tuple[Any, ...], kwds: dict[str, Any]) -> Any:
-    """Returns the referent for a call of a registered method."""
+    """Returns the referent for a call of a registered method, or HOSTED."""
     query = pb.Query(dict={"object": anchor.place.id, "get": {"key": {"text": "type/" + typeid}}})
-    found = anchor.query(query).dict.found.value
+    found = anchor.runner.send(query)[0].dict.found.value
+    if found.boolean:
+        return HOSTED
     if not found.HasField("reference"):
         return construct(anchor, found.text or typeid, args, kwds)
     if args or kwds:
-        raise _refusal(typeid, "the call has arguments")
+        raise TypeError(
+            f"{typeid} is one replicated object, and takes no arguments. Remove the defaults of its function."
+        )
     return referent_of(anchor, found.reference.object, found.reference.kind)
 
 

@@ -7,18 +7,19 @@ import contextlib
 import threading
 from typing import Any
 
+from holdfast import _api
 from holdfast._core import pb
-from holdfast._core.session import Session
 from holdfast.errors import BrokenBarrierError, OutOfRangeError, OverReleaseError
 from holdfast.managers._anchor import Anchor, nanos
 from holdfast.managers._proxy import Referent, standard
-from holdfast.managers._values import ATTACHMENT_BYTES, Encoder, decode, optional
+from holdfast.managers._values import ATTACHMENT_BYTES
 
 
 class Semaphore(Referent):
     """A semaphore without owners, because programs also use it as a signal between processes."""
 
-    kind, field, typeid, base = pb.KIND_SEMAPHORE, "semaphore", "Semaphore", standard.AcquirerProxy
+    kind, operations, typeid, base = pb.KIND_SEMAPHORE, _api.Semaphore, "Semaphore", standard.AcquirerProxy
+    shared: _api.Semaphore
 
     @classmethod
     def publish(cls, anchor: Anchor, local: threading.Semaphore, name: str) -> Referent:
@@ -36,48 +37,34 @@ class Semaphore(Referent):
             threading.Semaphore().acquire(blocking, timeout)  # raises
         if self.parameters.semaphore.bounded and not self.parameters.semaphore.permits:
             return threading.Semaphore(0).acquire(blocking, timeout)  # the cluster refuses a wait that cannot end
-
-        def give_back(_: pb.Reply, session: Session) -> None:
-            session.submit(self.command(release={"permits": 1}))
-
-        command = self.command(acquire=pb.SemaphoreAcquire(permits=1, timeout_nanos=nanos(timeout) if blocking else 0))
-        return not self.anchor.send(command, True, give_back, repeats=True)[0].HasField("timed_out")
+        return self.shared.acquire(blocking, timeout)
 
     def release(self, n: int = 1) -> None:
         try:
-            self.call(release={"permits": n})
+            self.shared.release(n)
         except OverReleaseError:
             raise ValueError("Semaphore released too many times") from None
 
     def repr(self) -> str:
         local = getattr(threading, self.default_typeid())(self.parameters.semaphore.permits)
-        local._value = self.inspect().semaphore.available
+        local._value = self.shared.available()
         return repr(local)
 
 
 class Event(Referent):
-    kind, field, typeid, base = pb.KIND_EVENT, "event", "Event", standard.EventProxy
+    kind, operations, typeid, base = pb.KIND_EVENT, _api.Event, "Event", standard.EventProxy
+    shared: _api.Event
+    same = "is_set set clear wait"
 
     @classmethod
     def publish(cls, anchor: Anchor, local: threading.Event, name: str) -> Referent:
-        return cls.create(anchor, name, cls.set if local.is_set() else None, event=pb.EventParameters())
-
-    def is_set(self) -> bool:
-        return bool(self.ask(is_set=pb.EventIsSet()).set)
-
-    def set(self) -> None:
-        self.call(set=pb.EventSet())
-
-    def clear(self) -> None:
-        self.call(clear=pb.EventClear())
-
-    def wait(self, timeout: float | None = None) -> bool:
-        command = self.command(wait=pb.EventWait(timeout_nanos=nanos(timeout)))
-        return not self.anchor.send(command, waits=True, repeats=True)[0].HasField("timed_out")
+        return cls.create(
+            anchor, name, lambda new: new.shared.set() if local.is_set() else None, event=pb.EventParameters()
+        )
 
     def repr(self) -> str:
         local = threading.Event()
-        if self.is_set():
+        if self.shared.is_set():
             local.set()
         return repr(local)
 
@@ -85,44 +72,22 @@ class Event(Referent):
 class Barrier(Referent):
     """A barrier. Its action is an attachment, and runs in the process of the last party."""
 
-    kind, field, typeid, base = pb.KIND_BARRIER, "barrier", "Barrier", standard.BarrierProxy
-    _actions: list[Any] | None = None
+    kind, operations, typeid, base = pb.KIND_BARRIER, _api.Barrier, "Barrier", standard.BarrierProxy
+    shared: _api.Barrier
+    same = "abort reset"
 
     @classmethod
     def publish(cls, anchor: Anchor, local: Any, name: str) -> Referent:
         parameters = pb.BarrierParameters(parties=local.parties, timeout_nanos=nanos(local._timeout))
-        with Encoder(anchor) as encode:
-            action = encode(local._action, ATTACHMENT_BYTES) if local._action else None
-            return cls.create(anchor, name, barrier=parameters, attachment=action)
+        action = anchor.values.encode(local._action, ATTACHMENT_BYTES) if local._action else None
+        return cls.create(anchor, name, barrier=parameters, attachment=action)
 
     def wait(self, timeout: float | None = None) -> int:
-        if self._actions is None:
-            self._actions = decode(self.anchor, optional(self.parameters, "attachment"))
-        wait = pb.BarrierWait(timeout_nanos=nanos(timeout), has_action=bool(self._actions))
+        if self.shared._action is None and self.parameters.HasField("attachment"):
+            self.shared._action = self.anchor.values.decode(self.parameters.attachment)
         with contextlib.suppress(BrokenBarrierError):
-            reply, session = self.anchor.send(self.command(wait=wait), True, self._fail)
-            if reply.barrier.HasField("run_action"):
-                try:
-                    self._actions[0]()
-                except BaseException:
-                    self._fail(reply, session)
-                    raise
-                reply = session.call(
-                    self.command(action_done=pb.BarrierActionDone(round=reply.barrier.run_action.round))
-                )
-            if not reply.HasField("timed_out"):
-                return int(reply.barrier.passed.arrival)
+            return self.shared.wait(timeout)
         raise threading.BrokenBarrierError
-
-    def _fail(self, reply: pb.Reply, session: Session) -> None:
-        if reply.barrier.HasField("run_action"):
-            session.submit(self.command(action_done={"round": reply.barrier.run_action.round, "failed": True}))
-
-    def abort(self) -> None:
-        self.call(abort=pb.BarrierAbort())
-
-    def reset(self) -> None:
-        self.call(reset=pb.BarrierReset())
 
     def _local(self) -> Any:
         found = self.inspect()

@@ -16,14 +16,14 @@ from holdfast.managers._proxy import standard
 _standard_preparation, _standard_preload = spawn.get_preparation_data, forkserver.set_forkserver_preload
 
 
-def set_defaults(auto_release: bool) -> None:
+def set_defaults(options: dict[str, Any]) -> None:
     """Sets the options of the managers in this process and in its children."""
-    BaseManager._auto_release = auto_release
+    BaseManager._defaults = options
 
 
 class _Defaults:
     def __reduce__(self) -> tuple[Any, ...]:
-        return set_defaults, (BaseManager._auto_release,)
+        return set_defaults, (BaseManager._defaults,)
 
 
 def _preparation(name: str) -> dict[str, Any]:
