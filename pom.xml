@@ -6,7 +6,7 @@
 
   <groupId>io.holdfast</groupId>
   <artifactId>holdfast-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
 
   <name>Holdfast</name>
