@@ -20,6 +20,17 @@
   </properties>
 
   <dependencies>
+    <!-- The contract tests of earlier releases need these two. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava-testlib</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-console</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-client</artifactId>
