@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package io.holdfast.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,10 +30,11 @@ class ReleaseContractsIT {
     Path folder;
 
     static Stream<String> releases() throws IOException {
-        return new Recordings(Path.of("releases")).files().stream()
-                .map(file -> file.getParent().getFileName().toString())
-                .filter(release -> release.equals(System.getProperty("release", release)))
-                .distinct();
+        return new Recordings(Path.of("releases"))
+                .files().stream()
+                        .map(file -> file.getParent().getFileName().toString())
+                        .filter(release -> release.equals(System.getProperty("release", release)))
+                        .distinct();
     }
 
     @ParameterizedTest
@@ -41,19 +43,45 @@ class ReleaseContractsIT {
         assumeTrue(Files.exists(Sources.ROOT.resolve(".git")), "the tests of a release are in the git history");
         run(List.of("git", "-C", Sources.ROOT.toString(), "archive", "-o", folder + "/tests.tar", release, "*.java"));
         run(List.of("tar", "-xf", "tests.tar"));
-        List<String> compile = new ArrayList<>(List.of(tool("javac"), "-J-XX:TieredStopAtLevel=1", "-proc:none", "-parameters", "-encoding", "UTF-8", "-d", "classes", "-cp", CLASS_PATH));
-        Sources.files(folder.toString()).stream().map(Path::toString).filter(file -> file.matches(SOURCES)).forEach(compile::add);
+        List<String> compile = new ArrayList<>(List.of(
+                tool("javac"),
+                "-J-XX:TieredStopAtLevel=1",
+                "-proc:none",
+                "-parameters",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                "classes",
+                "-cp",
+                CLASS_PATH));
+        Sources.files(folder.toString()).stream()
+                .map(Path::toString)
+                .filter(file -> file.matches(SOURCES))
+                .forEach(compile::add);
         run(compile);
 
-        List<String> test = new ArrayList<>(List.of(tool("java"), "-Xmx1g", "-XX:TieredStopAtLevel=1",
+        List<String> test = new ArrayList<>(List.of(
+                tool("java"),
+                "-Xmx1g",
+                "-XX:TieredStopAtLevel=1",
                 "-Dlogback.configurationFile=" + Sources.ROOT.resolve("conf/logback-tests.xml"),
-                "-cp", folder.resolve("classes") + File.pathSeparator + CLASS_PATH,
-                "org.junit.platform.console.ConsoleLauncher", "execute", "--scan-classpath=" + folder.resolve("classes"),
-                "--fail-if-no-tests", "--details=summary", "--exclude-tag=nightly"));
-        Files.copy(Sources.ROOT.resolve("tests/contracts/src/test/resources/junit-platform.properties"), folder.resolve("classes/junit-platform.properties"));
+                "-cp",
+                folder.resolve("classes") + File.pathSeparator + CLASS_PATH,
+                "org.junit.platform.console.ConsoleLauncher",
+                "execute",
+                "--scan-classpath=" + folder.resolve("classes"),
+                "--fail-if-no-tests",
+                "--details=summary",
+                "--exclude-tag=nightly"));
+        Files.copy(
+                Sources.ROOT.resolve("tests/contracts/src/test/resources/junit-platform.properties"),
+                folder.resolve("classes/junit-platform.properties"));
         Sources.find("tests/compatibility/corrected-contracts.txt", "(?m)^" + release + " (.+)")
                 .forEach(method -> test.add("--exclude-methodname=.*[.$]" + method));
-        run(test).lines().filter(line -> line.contains("tests successful")).forEach(line -> System.out.println(release + " " + line));
+        run(test)
+                .lines()
+                .filter(line -> line.contains("tests successful"))
+                .forEach(line -> System.out.println(release + " " + line));
     }
 
     private static String tool(String name) {
@@ -62,11 +90,17 @@ class ReleaseContractsIT {
 
     private String run(List<String> command) throws IOException, InterruptedException {
         Path log = folder.resolve("output");
-        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             boolean hasSucceeded = process.waitFor(1, TimeUnit.HOURS) && process.exitValue() == 0;
             String output = Files.readString(log, StandardCharsets.ISO_8859_1);
-            assertThat(hasSucceeded).as("success of %s, which printed:%n%s", command.get(0), output).isTrue();
+            assertThat(hasSucceeded)
+                    .as("success of %s, which printed:%n%s", command.get(0), output)
+                    .isTrue();
             return output;
         } finally {
             process.destroyForcibly();
