@@ -14,6 +14,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.lifecycle.Causes;
 import io.holdfast.client.internal.lock.SeveralLocks;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
@@ -126,7 +127,6 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         this.watches = Watches.create(
                 executor,
                 options.clientName(),
-                Thread.currentThread().getContextClassLoader(),
                 () -> new NettyChannels("holdfast-watch-io-" + options.clientName(), options.observers(), security)
                         .withWindow(Watches.WINDOW_BYTES));
     }
@@ -518,6 +518,15 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         staleReads.close();
         channels.close();
         callbacks.close();
+    }
+
+    /**
+     * Returns whether the cause of a failure can pass, so that this client may succeed later with the same objects. A
+     * {@link io.holdfast.client.lifecycle.Lifecycle} resumes after these causes. The failed call may have taken effect.
+     * Does not block.
+     */
+    public boolean canPass(Throwable failure) {
+        return Causes.canPass(failure, keeper);
     }
 
     @Override

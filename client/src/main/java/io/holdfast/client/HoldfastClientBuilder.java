@@ -197,14 +197,14 @@ public final class HoldfastClientBuilder {
     /**
      * Sets the executor that completes futures and calls listeners. It also runs asynchronous methods that make several
      * calls, such as reads of large collections and loops around a function of the application, which occupy a thread
-     * until they are complete. Default: a fork-join pool of the client, which adds threads while others are blocked.
+     * until they are complete. Default: a pool of the client, which adds threads while others are blocked.
      * Its threads have the context class loader of the thread that builds the client.
      *
      * <p>The executor may be slow, block, or run tasks in the submitting thread; this does not affect the session. If
      * it rejects a task, the future fails with {@link io.holdfast.client.errors.CallbackRejectedException} on a thread
      * of the client, and the client releases locks and permits that the call has acquired. Two kinds of tasks must not
      * be lost, so the client then runs them itself: calls of listeners, and the completion of futures of queues and
-     * deliveries.
+     * deliveries. The client also calls a listener itself if the executor has not begun the call after 250 ms.
      */
     public HoldfastClientBuilder callbackExecutor(Executor executor) {
         this.callbackExecutor = Objects.requireNonNull(executor, "callbackExecutor");

@@ -275,6 +275,23 @@ class WatchTest {
     }
 
     @Test
+    void cache_isReadableAfterWritesThatChangedNothing() {
+        SharedDict<String, Long> dict = client.dict("d", String.class, Long.class);
+        dict.put("k", 1L);
+        CachedDict<String, Long> cache = dict.cached(CacheOptions.DEFAULT.timeout(Duration.ZERO));
+        SharedDict<String, Long> empty = client.dict("empty", String.class, Long.class);
+        CachedDict<String, Long> emptyCache = empty.cached(CacheOptions.DEFAULT.timeout(Duration.ZERO));
+
+        dict.putIfAbsent("k", 2L);
+        dict.remove("absent");
+        dict.replace("k", 3L, 4L);
+        empty.clear();
+
+        assertThat(cache.get("k")).isEqualTo(1L);
+        assertThat(emptyCache.size()).isZero();
+    }
+
+    @Test
     void cache_waitsForAnOwnWrite_andReloadsAfterACompaction() throws Exception {
         SharedDict<String, Long> dict = client.dict("d", String.class, Long.class);
         dict.put("same", 1L);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.dict;
 
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.client.watch.Baseline;
 import java.time.Duration;
 import java.util.Map;
@@ -38,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>End.</b> A cache that is too far behind reads the dict again. It ends only with an exception, which all reads
  * then throw: {@link io.holdfast.client.errors.ObjectDeletedException} if the name of the dict was deleted, {@link
  * io.holdfast.client.errors.ResourceExhaustedException} if the dict has outgrown {@link CacheOptions#maxBytes}, {@link
- * IllegalStateException} after {@link #close}, or another one that ends {@linkplain io.holdfast.client.watch.Changes a
- * watch}.
+ * IllegalStateException} after {@link #close}, or another cause that cannot pass; see {@link Lifecycle}. While the user
+ * lacks the right to read, reads throw {@link io.holdfast.client.errors.PermissionDeniedException}.
  */
 public interface CachedDict<K, V> extends Map<K, V>, AutoCloseable {
     /**
@@ -81,6 +82,11 @@ public interface CachedDict<K, V> extends Map<K, V>, AutoCloseable {
 
     /** Removes a listener. A call that is under way is its last one. */
     void removeListener(CacheListener<K, V> listener);
+
+    /** Returns whether the cache is active, resumes or has ended, and why. Does not block. */
+    default Lifecycle lifecycle() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement this method");
+    }
 
     /** Ends the watch and releases the entries. Does not block, and does nothing if the cache has ended. */
     @Override

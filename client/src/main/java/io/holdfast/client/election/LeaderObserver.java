@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Receives the leaders of an election; see {@link SharedElection#observe}. The calls never overlap, and may block.
+ * After a gap in the history or a time without the right to read, it receives the current leader if that differs.
  *
  * @param <V> the type of the values of the candidates
  */

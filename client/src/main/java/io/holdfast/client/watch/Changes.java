@@ -12,14 +12,15 @@ import java.util.concurrent.Flow;
  * try (Watch<String, Job> watch = jobs.changes().after(stored).watch()) {
  *     for (ChangeBatch<String, Job> batch : watch) {
  *         batch.forEach(change -> System.out.println(change.type() + " " + change.key()));
- *         stored = batch.revision();
+ *         stored = jobs.changes().position(batch.revision());
  *     }
  * }
  * }</pre>
  *
  * <p><b>In order and once.</b> A watch delivers each change after its start, in the order of the revisions. It
  * continues by itself after a lost connection, a failover and a lost session, and waits while the cluster is
- * unavailable. It is not linearizable: a change arrives some time after its write has taken effect.
+ * unavailable or the credentials await their renewal.
+ * It is not linearizable: a change arrives some time after its write has taken effect.
  *
  * <p><b>Errors.</b> A watch that cannot continue delivers the batches that it has received, and then ends with one of
  * these exceptions:
@@ -27,9 +28,9 @@ import java.util.concurrent.Flow;
  * <ul>
  *   <li>{@link io.holdfast.client.errors.CompactedException}: the cluster no longer has the next changes. Read a new
  *       {@link Baseline}, and watch after its revision.
- *   <li>{@link io.holdfast.client.errors.PermissionDeniedException} or {@link
- *       io.holdfast.client.errors.AuthenticationException}: the user has lost the right to read.
- *   <li>{@link io.holdfast.client.errors.ResourceExhaustedException}: there are too many watches.
+ *   <li>{@link io.holdfast.client.errors.PermissionDeniedException}: the user has lost the right to read.
+ *   <li>{@link io.holdfast.client.errors.AuthenticationException}: a fixed token has expired or was revoked.
+ *   <li>{@link io.holdfast.client.errors.ResourceExhaustedException}: there are too many watches for a new one.
  *   <li>{@link io.holdfast.client.errors.OtherClusterException}: another cluster has replaced that of the client.
  *   <li>{@link io.holdfast.client.errors.ClientClosedException}: the client was closed. Batches that were not delivered
  *       are dropped then.
@@ -53,6 +54,19 @@ public interface Changes<K, V> {
      * @throws IllegalArgumentException if the revision is negative
      */
     Changes<K, V> after(long revision);
+
+    /**
+     * Returns these changes, beginning after a stored position like {@link #after(long)}. If the position is of another
+     * cluster, the start of the watch throws {@link io.holdfast.client.errors.CompactedException}.
+     */
+    default Changes<K, V> after(WatchPosition position) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement this method");
+    }
+
+    /** Returns the position to store for the revision of a batch or a baseline of this client. Does not block. */
+    default WatchPosition position(long revision) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement this method");
+    }
 
     /**
      * Returns these changes with additional empty batches, whose revisions report the progress of the watch. One

@@ -5,20 +5,24 @@ import io.holdfast.client.dict.CacheListener;
 import io.holdfast.client.dict.CacheOptions;
 import io.holdfast.client.dict.EntryChange;
 import io.holdfast.client.errors.ClusterUnavailableException;
+import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.lifecycle.Causes;
+import io.holdfast.client.internal.watch.StateFollower;
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.client.watch.Baseline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  * This class is thread-safe.
  */
 final class CacheState<K, V> {
-    /** Name of the limit of bytes. */
-    static final String BOUND = "maxBytes";
+    /** Time after which a waiting read checks again whether the cluster is available. */
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final long UNREADABLE = -1;
 
     private final ObjectRef object;
     private final CacheOptions options;
-    private final LongConsumer progressRequests;
+    private final StateFollower follower;
     private final @Nullable Comparator<CachedEntry<K, V>> order;
     private final CacheEntries<K, V> entries = new CacheEntries<>();
     private final List<CacheNotifier<K, V>> notifiers = new CopyOnWriteArrayList<>();
@@ -47,27 +51,31 @@ final class CacheState<K, V> {
     /** Revision of the last write of this client. */
     private final AtomicLong written = new AtomicLong();
 
-    /** The revision, or {@link #UNREADABLE} during a change and after the end. */
+    /** Revision of its last write that may have changed the dict. In an outage, reads wait only for this one. */
+    private final AtomicLong changed = new AtomicLong();
+
+    /** The revision, or {@link #UNREADABLE} during a change, without the right, and after the end. */
     private volatile long readable = UNREADABLE;
 
     private volatile long revision;
+    private volatile boolean isEmpty;
     private volatile @Nullable Supplier<RuntimeException> end;
     private @Nullable CacheView<K, V> view;
+    private @Nullable PermissionDeniedException denial;
 
     /**
      * Creates the state of a cache that is not loaded yet.
      *
-     * @param progressRequests asks the watch for progress up to a revision; must not block
      * @param order the order of the views; null for insertion order
      */
     CacheState(
             ObjectRef object,
             CacheOptions options,
-            LongConsumer progressRequests,
+            StateFollower follower,
             @Nullable Comparator<CachedEntry<K, V>> order) {
         this.object = object;
         this.options = options;
-        this.progressRequests = progressRequests;
+        this.follower = follower;
         this.order = order;
     }
 
@@ -90,39 +98,51 @@ final class CacheState<K, V> {
 
     /** Reads a state that includes the writes of this client. */
     <T extends @Nullable Object> T read(Function<CacheEntries<K, V>, T> reader) {
-        return readAfter(written.get(), reader);
+        return read(changed.get(), written.get(), reader);
     }
 
     /** Reads a state that includes a revision, and waits for it if necessary. */
     <T extends @Nullable Object> T readAfter(long wanted, Function<CacheEntries<K, V>, T> reader) {
-        if (revision < wanted) {
-            progressRequests.accept(wanted); // a write may have caused no event
+        return read(wanted, wanted, reader);
+    }
+
+    private <T extends @Nullable Object> T read(long wanted, long preferred, Function<CacheEntries<K, V>, T> reader) {
+        if (revision < preferred) {
+            follower.requestProgress(preferred); // a write may have caused no event
         }
         lock.lock();
         try {
-            await(wanted);
+            await(wanted, preferred);
             return reader.apply(entries);
         } finally {
             lock.unlock();
         }
     }
 
-    private void await(long wanted) {
+    private boolean isBehind(long wanted, long preferred) {
+        return revision < wanted
+                || (revision < preferred && follower.lifecycle().state() == Lifecycle.State.ACTIVE);
+    }
+
+    private void await(long wanted, long preferred) {
         long left = Timeouts.nanos(options.timeout());
         boolean interrupted = false;
-        while (end == null && revision < wanted && left > 0) {
+        while (end == null && denial == null && isBehind(wanted, preferred) && left > 0) {
             long begun = System.nanoTime();
             try {
-                left = advanced.awaitNanos(left);
+                long unused = advanced.awaitNanos(Math.min(left, CHECK_NANOS));
             } catch (InterruptedException e) {
                 interrupted = true;
-                left -= System.nanoTime() - begun;
             }
+            left -= System.nanoTime() - begun;
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
         requireRunning();
+        if (denial != null) {
+            throw denial;
+        }
         if (revision < wanted) {
             throw new ClusterUnavailableException("The cache of " + object + " has not reached the revision " + wanted
                     + " within " + Timeouts.words(Timeouts.nanos(options.timeout())) + "; it is at " + revision
@@ -164,12 +184,28 @@ final class CacheState<K, V> {
     // ---- changes ------------------------------------------------------------------------------------
 
     /** Records a write of this client that later reads must see. Does not block. */
-    void written(long at) {
+    void written(long at, boolean mayHaveChanged) {
         written.accumulateAndGet(at, Math::max);
+        if (mayHaveChanged) {
+            changed.accumulateAndGet(at, Math::max);
+        }
     }
 
-    long lastWrite() {
-        return written.get();
+    /** Returns whether the cache has all changes of this client, and no entry. Does not block. */
+    boolean isKnownEmpty() {
+        long stamp = readable;
+        return stamp >= changed.get() && isEmpty && stamp == readable;
+    }
+
+    /** Lets reads throw until the next {@link #advance}. The entries stay, so that listeners get the differences. */
+    void deny(PermissionDeniedException cause) {
+        lock.lock();
+        try {
+            denial = cause;
+            readable = UNREADABLE;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -186,6 +222,8 @@ final class CacheState<K, V> {
                 return;
             }
             changes = changeEntries(change);
+            denial = null;
+            isEmpty = entries.all().isEmpty();
             if (!changes.isEmpty()) {
                 notifiers.forEach(notifier -> notifier.add(changes));
             }
@@ -233,7 +271,7 @@ final class CacheState<K, V> {
             throw new ResourceExhaustedException(
                     "The dict " + object + " needs more than the " + options.maxBytes() + " bytes of its cache. "
                             + "Increase maxBytes of the CacheOptions, or watch a part of the dict with changes().",
-                    BOUND);
+                    Causes.CACHE_BOUND);
         }
     }
 

@@ -4,11 +4,14 @@ package io.holdfast.client.internal.dict;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DictCommand;
+import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the writes of a client to the caches of the dicts that they concern. It sees each reply before any caller,
@@ -25,7 +28,10 @@ final class OwnWrites {
     static OwnWrites of(CommandExecutor executor) {
         return executor.client().state(OwnWrites.class, () -> {
             OwnWrites writes = new OwnWrites();
-            executor.client().keeper().session().observeReplies(writes::completed);
+            executor.client()
+                    .keeper()
+                    .session()
+                    .observeReplies((command, reply) -> writes.completed(command, reply, reply.getRevision()));
             return writes;
         });
     }
@@ -45,25 +51,37 @@ final class OwnWrites {
         });
     }
 
-    private void completed(Command command, long revision) {
+    /** @param reply null for a step of the branch that has not run */
+    private void completed(Command command, @Nullable Reply reply, long revision) {
         if (command.hasDict()) {
-            written(command.getDict().getObject(), revision);
-        } else if (command.hasTransaction()) {
-            // A step of the branch that has not run only makes the next read wait for this revision.
+            for (Cache cache : caches.getOrDefault(command.getDict().getObject(), List.of())) {
+                cache.state().written(revision, reply != null && changes(command.getDict(), reply, cache.state()));
+            }
+        } else if (command.hasTransaction() && reply != null) {
             Transaction transaction = command.getTransaction();
-            transaction.getThenList().forEach(step -> completed(step.getCommand(), revision));
-            transaction.getOtherwiseList().forEach(step -> completed(step.getCommand(), revision));
+            boolean succeeded = reply.getTransaction().getSucceeded();
+            var run = succeeded ? transaction.getThenList() : transaction.getOtherwiseList();
+            var skipped = succeeded ? transaction.getOtherwiseList() : transaction.getThenList();
+            var results = reply.getTransaction().getResultsList();
+            for (int i = 0; i < Math.min(run.size(), results.size()); i++) {
+                completed(run.get(i).getCommand(), results.get(i).getReply(), revision);
+            }
+            skipped.forEach(step -> completed(step.getCommand(), null, revision));
         } else if (command.hasDelete()) {
             caches.values().stream()
                     .flatMap(List::stream)
                     .filter(cache -> cache.name().equals(command.getDelete().getName()))
-                    .forEach(cache -> cache.state().written(revision));
+                    .forEach(cache -> cache.state().written(revision, reply != null));
         }
     }
 
-    private void written(long dict, long revision) {
-        for (Cache cache : caches.getOrDefault(dict, List.of())) {
-            cache.state().written(revision);
-        }
+    /** Returns whether the cache lacks the effect of a command until its events arrive. */
+    private static boolean changes(DictCommand command, Reply reply, CacheState<?, ?> cache) {
+        return switch (command.getOperationCase()) {
+            case PUT_IF_ABSENT, REMOVE, REPLACE, POP_ITEM -> reply.getDict().getDone();
+            case UPDATE -> command.getUpdate().getEntriesCount() > 0;
+            case CLEAR -> !cache.isKnownEmpty();
+            default -> true;
+        };
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.client.internal.codec.DecodedKeys;
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.watch.Subscriptions;
 import io.holdfast.client.internal.watch.Watches;
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.protocol.v1.Value;
 import java.time.Duration;
@@ -150,6 +151,11 @@ final class RemoteCachedDict<K, V> extends AbstractMap<K, V> implements CachedDi
     @Override
     public void removeListener(CacheListener<K, V> listener) {
         state.removeListener(listener);
+    }
+
+    @Override
+    public Lifecycle lifecycle() {
+        return updater.follower.lifecycle();
     }
 
     @Override

@@ -7,16 +7,21 @@ import io.holdfast.client.errors.HoldfastException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.errors.SessionLostException;
-import io.holdfast.client.errors.StaleTokenException;
+import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.TypedCommand;
-import io.holdfast.client.internal.session.Completion;
+import io.holdfast.client.internal.command.TypedQuery;
+import io.holdfast.client.internal.lifecycle.Healing;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionState;
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DictFound;
 import io.holdfast.protocol.v1.DictReply;
+import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
+import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -25,13 +30,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An entry that the client writes in each of its sessions. Its binding has a tag of its own, so the cluster decides
- * whether the entry is still that of this registration.
+ * An entry that the client keeps in a dict. Its binding has a tag of its own, so the cluster decides whether the entry
+ * is still that of this registration.
+ *
+ * <p>The client polls the entry, with one request at a time. A watch would need a name, the right to read and a feed.
  */
 final class RemoteRegistration implements Registration {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteRegistration.class);
-    private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long READ_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long WRITE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Limits the checks of a client to 100 a second. */
+    private static final long NANOS_PER_REGISTRATION = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** Between two sessions only the tag identifies an entry, so it must differ from those of other clients. */
+    private static final SecureRandom TAGS = new SecureRandom();
 
     private final Registrations all;
     private final CommandExecutor executor;
@@ -39,12 +52,21 @@ final class RemoteRegistration implements Registration {
     private final DictRequests requests;
     private final Registrations.Place place;
     private final Value value;
+    private final long tag = TAGS.nextLong(1, Long.MAX_VALUE);
+    private final boolean isGuarded;
+    private final Healing healing;
 
-    private volatile boolean isClosed;
-    /** Session of the last write that was sent. */
-    private volatile @Nullable Session sentIn;
-    /** Session of the last write that took effect. */
-    private volatile @Nullable Session writtenIn;
+    /** Session of the last write that the cluster has executed, with or without an effect. */
+    private volatile @Nullable Session triedIn;
+
+    private volatile @Nullable Write last;
+    private volatile boolean isPresent;
+
+    /** False while the user may only write. A write then serves as the check. */
+    private volatile boolean mayRead = true;
+
+    /** A write that took effect, and the {@link System#nanoTime} before it was sent. */
+    private record Write(Session session, long revision, long sentAt) {}
 
     RemoteRegistration(
             Registrations all,
@@ -55,9 +77,11 @@ final class RemoteRegistration implements Registration {
         this.all = all;
         this.executor = executor;
         this.keeper = executor.client().keeper();
-        this.requests = requests;
+        this.requests = requests.boundToSession(tag);
         this.place = place;
         this.value = value;
+        this.isGuarded = executor.withGuards(Command.newBuilder()).getGuardsCount() > 0;
+        this.healing = new Healing(executor.client(), "registration in " + requests.object(), this::ended);
     }
 
     /** Writes the entry for the first time. */
@@ -75,82 +99,162 @@ final class RemoteRegistration implements Registration {
     }
 
     private TypedCommand<Registration> firstWrite() {
+        long sentAt = System.nanoTime();
         return new TypedCommand<>(
                 requests.put(place.key(), value, DictReply::getDone).command(),
                 reply -> this,
                 (completion, session) -> {
                     if (completion.isGrant()) {
-                        sentIn = session;
                         RemoteRegistration replaced = all.add(place, this);
                         if (replaced != null) {
-                            replaced.isClosed = true;
+                            replaced.forget();
                         }
-                        written(session);
-                        keeper.later(this::renew, 0); // the next session may be open already
+                        written(new Write(session, completion.reply().getRevision(), sentAt));
+                        healing.begin();
                     }
                 });
     }
 
-    private void written(Session session) {
-        writtenIn = session;
-        if (isClosed) { // the removal may have overtaken a guarded write
+    private void written(Write write) {
+        triedIn = write.session();
+        last = write;
+        if (!isGuarded) { // a guard may become stale with the session
+            keeper.keptTags().add(tag);
+        }
+        present();
+        if (healing.hasEnded()) { // the removal may have overtaken a guarded write
             keeper.later(this::abandon, 0);
         }
     }
 
-    /** Writes the entry if the client has a new session. */
-    synchronized void renew() {
-        Session current = keeper.session();
-        if (current != sentIn && current.id() != 0) {
-            writeAgain(current, FIRST_RETRY_NANOS);
+    private void present() {
+        isPresent = true;
+        healing.working();
+        checkLater();
+    }
+
+    private void absent(String why) {
+        isPresent = false;
+        healing.waiting(
+                new IllegalStateException("The registration in " + requests.object() + " has no entry: " + why));
+        checkLater();
+    }
+
+    private void taken() {
+        absent("another write has its key. The entry returns when the key is free.");
+    }
+
+    private void checkLater() {
+        long pause = Math.max(mayRead ? READ_PAUSE_NANOS : WRITE_PAUSE_NANOS, all.size() * NANOS_PER_REGISTRATION);
+        healing.schedule(this::check, triedIn == keeper.session() ? pause : 0);
+    }
+
+    /** Only a read waits for a session to open, because a write could take effect long after {@link #close}. */
+    private void check() {
+        Session session = keeper.session();
+        if (session.id() != 0 && (session != triedIn || !mayRead)) {
+            write(session);
+        } else {
+            read(session);
         }
     }
 
-    /** Writes the entry unless the key exists: another client may have registered it while this one had no session. */
-    private synchronized void writeAgain(Session session, long retryNanos) {
-        if (isClosed || session != keeper.session()) {
-            return;
+    private void read(Session session) {
+        TypedQuery<DictFound> query = new TypedQuery<>(
+                requests.get(place.key(), found -> true).query(),
+                answer -> answer.getDict().getFound());
+        CompletableFuture<?> unused = executor.onOwnThreads()
+                .boundTo(session)
+                .queryAsync(query)
+                .whenComplete((found, error) -> {
+                    if (error == null) {
+                        found(found, session);
+                    } else if (error instanceof PermissionDeniedException) {
+                        mayRead = false;
+                        write(session);
+                    } else {
+                        healing.failed(error, this::check);
+                    }
+                });
+    }
+
+    private void found(DictFound entry, Session session) {
+        Write own = lastIn(session);
+        if (session != triedIn || !entry.hasValue()) {
+            isPresent = false;
+            write(session);
+        } else if (own != null && entry.getRevision() <= own.revision()) {
+            present();
+        } else {
+            taken();
         }
-        sentIn = session;
-        try {
-            Command.Builder command =
+    }
+
+    private @Nullable Write lastIn(Session session) {
+        Write write = last;
+        return write != null && write.session() == session ? write : null;
+    }
+
+    /** Writes the entry unless another write has the key. The monitor orders this before the removal. */
+    private synchronized void write(Session session) {
+        long now = System.nanoTime();
+        Write own = lastIn(session);
+        if (own != null && requests.ttlNanos() != 0 && now - own.sentAt() >= requests.ttlNanos()) {
+            absent("its time to live has passed. The entry returns in the next session.");
+        } else if (!healing.hasEnded()) {
+            Command.Builder put =
                     requests.putIfAbsent(place.key(), value, DictReply::getDone).command();
-            CompletableFuture<?> unused = executor.boundTo(session)
-                    .executeAsync(new TypedCommand<>(
-                            command, reply -> this, (completion, same) -> completed(completion, session, retryNanos)));
-        } catch (RuntimeException e) { // the lock of a guard is not held any more
-            giveUp(e);
+            try {
+                CompletableFuture<?> unused = executor.onOwnThreads()
+                        .boundTo(session)
+                        .executeAsync(new TypedCommand<>(put, reply -> reply))
+                        .whenComplete((reply, error) -> {
+                            if (error == null) {
+                                answered(reply, session, now);
+                            } else {
+                                mayRead = true; // the rights may have changed
+                                healing.failed(error, this::check);
+                            }
+                        });
+            } catch (RuntimeException e) { // the lock of a guard is not held any more
+                healing.end(e);
+            }
         }
     }
 
-    private void completed(Completion completion, Session session, long retryNanos) {
-        try {
-            if (completion.reply().getDict().getDone()) {
-                written(session);
-                return;
-            }
-            LOG.debug("registration waits for its key dict={}", requests.object());
-        } catch (ObjectDeletedException | StaleTokenException e) {
-            giveUp(e);
-            return;
-        } catch (RuntimeException e) {
-            if (retryNanos == FIRST_RETRY_NANOS && !keeper.isClosing()) {
-                LOG.warn("registration not written, retrying dict={} reason={}", requests.object(), e.getMessage());
-            }
+    private void answered(Reply reply, Session session, long sentAt) {
+        triedIn = session;
+        if (reply.getDict().getDone()) {
+            written(new Write(session, reply.getRevision(), sentAt));
+        } else if (isPresent
+                && lastIn(session) != null
+                && WireValues.equal(reply.getDict().getPrevious(), value)) {
+            present();
+        } else {
+            taken();
         }
-        keeper.later(() -> writeAgain(session, Math.min(2 * retryNanos, MAX_RETRY_NANOS)), retryNanos);
     }
 
-    private void giveUp(RuntimeException reason) {
-        LOG.warn("registration closed dict={} reason={}", requests.object(), reason.getMessage());
-        isClosed = true;
-        all.remove(place, this);
+    private void ended(Throwable cause) {
+        if (!(cause instanceof ClientClosedException)) {
+            LOG.warn("registration ended dict={} reason={}", requests.object(), cause.getMessage());
+            abandon();
+        }
     }
 
     @Override
     public boolean isRegistered() {
-        Session session = writtenIn;
-        return !isClosed && !keeper.isClosing() && session != null && session.state() != SessionState.LOST;
+        Write write = last;
+        return isPresent
+                && !healing.hasEnded()
+                && !keeper.isClosing()
+                && write != null
+                && write.session().state() != SessionState.LOST;
+    }
+
+    @Override
+    public Lifecycle lifecycle() {
+        return healing;
     }
 
     @Override
@@ -189,14 +293,25 @@ final class RemoteRegistration implements Registration {
         }
     }
 
-    /** Ends the writes, and returns the executor for the removal; null if the entry ends with its session anyway. */
+    /** Ends the writes, and returns the executor for the removal; null if there is no session to wait for. */
     private synchronized @Nullable CommandExecutor stop() {
-        isClosed = true;
+        boolean wasKept = keeper.keptTags().contains(tag);
+        forget();
+        Session session = keeper.session();
+        CommandExecutor remover = executor.unguarded().boundTo(session);
+        if (session.state() != SessionState.LOST) {
+            return remover;
+        }
+        if (wasKept) { // the Hello with the tag may have been sent
+            remover.executeInBackground(() -> requests.removeIfBound(place.key()));
+        }
+        return null;
+    }
+
+    private void forget() {
+        healing.close();
         all.remove(place, this);
-        Session session = sentIn;
-        return session == null || session.state() == SessionState.LOST
-                ? null
-                : executor.unguarded().boundTo(session);
+        keeper.keptTags().remove(tag);
     }
 
     /** Returns whether a removal has failed because the entry is gone, or goes with its session. */

@@ -22,6 +22,7 @@ import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
 import io.holdfast.client.internal.watch.RemoteChanges;
+import io.holdfast.client.internal.watch.StateFollower;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.WatchHandle;
 import io.holdfast.protocol.Limits;
@@ -187,7 +188,8 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
         return new TypedQuery<>(Query.newBuilder().setElection(query), answer -> leader(answer.getElection()));
     }
 
-    private @Nullable Leader<V> leader(ElectionAnswer term) {
+    @Nullable
+    Leader<V> leader(ElectionAnswer term) {
         return term.getToken() == 0
                 ? null
                 : new Leader<>(values.decode(term.getValue()), term.getToken(), term.getSession());
@@ -196,12 +198,14 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
     @Override
     public WatchHandle observe(LeaderObserver<V> observer) {
         Objects.requireNonNull(observer, "observer");
-        RemoteChanges<V, V> changes = RemoteChanges.of(executor, object, values, values);
-        Baseline<ElectionAnswer> first =
-                changes.baseline(() -> new TypedQuery<>(leaderQuery().query(), Answer::getElection));
-        observer.onLeader(leader(first.state()));
-        return changes.after(first.revision())
-                .listen(new LeaderChanges<>(observer, first.state().getSession()));
+        StateFollower follower = new LeaderChanges<>(this, executor, object, observer).follower;
+        follower.start();
+        return follower;
+    }
+
+    Baseline<ElectionAnswer> baseline() {
+        return RemoteChanges.of(executor, object, values, values)
+                .baseline(() -> new TypedQuery<>(leaderQuery().query(), Answer::getElection));
     }
 
     @Override

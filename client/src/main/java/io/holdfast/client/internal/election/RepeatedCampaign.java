@@ -4,13 +4,12 @@ package io.holdfast.client.internal.election;
 import io.holdfast.client.election.Candidacy;
 import io.holdfast.client.election.LeadershipListener;
 import io.holdfast.client.election.SharedElection;
-import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.errors.ClientClosedException;
-import io.holdfast.client.errors.ClusterUnavailableException;
-import io.holdfast.client.errors.ResourceExhaustedException;
-import io.holdfast.client.errors.ServerFaultException;
-import io.holdfast.client.errors.SessionLostException;
+import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.lifecycle.Healing;
+import io.holdfast.client.internal.session.SessionState;
+import io.holdfast.client.lifecycle.Lifecycle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +26,11 @@ import org.slf4j.LoggerFactory;
 final class RepeatedCampaign<V> implements Candidacy {
     private static final Logger LOG = LoggerFactory.getLogger(RepeatedCampaign.class);
 
-    /** Time before the next campaign, which limits the load if each campaign or term fails at once. */
+    /** Time before the next campaign, which limits the load if each term fails at once. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Time without a refusal after which a campaign counts as accepted. A standby gets no outcome. */
+    private static final long ACCEPTED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SharedElection<V> election;
     private final CommandExecutor executor;
@@ -38,7 +40,7 @@ final class RepeatedCampaign<V> implements Candidacy {
     /** Lock that is held during each call of the listener. */
     private final ReentrantLock calls = new ReentrantLock();
 
-    private volatile boolean closed;
+    private final Healing healing;
     private volatile @Nullable Future<?> pending;
 
     /** The term between {@code onElected} and {@code onLost}. Only the holder of the lock writes it. */
@@ -53,25 +55,54 @@ final class RepeatedCampaign<V> implements Candidacy {
         this.executor = executor;
         this.campaigns = campaigns;
         this.listener = listener;
+        this.healing = new Healing(executor.client(), "candidacy in " + election, this::ended);
     }
 
-    /** Sends a campaign, unless the candidacy is closed. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task does not throw
+    /** Sends the first campaign. */
     Candidacy start() {
-        if (!closed) {
-            CompletableFuture<RemoteLeadership<V>> campaign = campaigns.get();
-            pending = campaign;
-            if (closed) { // close may not have seen this campaign
-                campaign.cancel(false);
-            }
-            // The future may be complete already, and this may be the session thread.
-            campaign.whenComplete((term, error) -> dispatch(error == null ? () -> won(term) : () -> failed(error)));
-        }
+        campaign();
+        healing.begin();
         return this;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the task does not throw
+    private void campaign() {
+        boolean isFirst = pending == null;
+        CompletableFuture<RemoteLeadership<V>> campaign = campaigns.get();
+        pending = campaign;
+        if (healing.hasEnded()) { // close may not have seen this campaign
+            campaign.cancel(false);
+        }
+        confirmLater(campaign);
+        campaign.whenComplete((term, error) -> {
+            if (error == null) {
+                healing.working();
+                dispatch(() -> won(term));
+            } else if (isFirst && error instanceof PermissionDeniedException denied && !denied.hasWaited()) {
+                healing.end(error); // nominate does not wait for the cluster, so it could not throw this
+            } else {
+                healing.failed(error, this::campaign);
+            }
+        });
+    }
+
+    private void confirmLater(Future<?> campaign) {
+        executor.client().keeper().later(() -> confirm(campaign), ACCEPTED_NANOS);
+    }
+
+    private void confirm(Future<?> campaign) {
+        if (campaign.isDone()) {
+            return;
+        }
+        if (executor.client().keeper().state() == SessionState.CONNECTED) {
+            healing.working();
+        } else {
+            confirmLater(campaign);
+        }
+    }
+
     private void startLater() {
-        executor.client().keeper().later(this::start, PAUSE_NANOS);
+        healing.schedule(this::campaign, PAUSE_NANOS);
     }
 
     private void dispatch(Runnable step) {
@@ -89,7 +120,7 @@ final class RepeatedCampaign<V> implements Candidacy {
 
     private void won(RemoteLeadership<V> term) {
         current = term; // before the check, so that close either ends the term or is seen here
-        if (closed || !term.isLeader()) {
+        if (healing.hasEnded() || !term.isLeader()) {
             current = null;
             term.giveBack();
             startLater();
@@ -112,28 +143,12 @@ final class RepeatedCampaign<V> implements Candidacy {
         }
     }
 
-    private void failed(Throwable error) {
-        if (closed) {
-            return;
+    private void ended(Throwable error) {
+        if (!(error instanceof ClientClosedException)) {
+            LOG.warn("candidacy ended election={}", election, error);
+            RuntimeException cause = error instanceof RuntimeException known ? known : new IllegalStateException(error);
+            dispatch(() -> call(() -> listener.onFailure(cause)));
         }
-        if (error instanceof RuntimeException cause && !isTemporary(cause)) {
-            closed = true;
-            if (!(cause instanceof ClientClosedException)) {
-                LOG.warn("candidacy ended election={}", election, cause);
-                boolean unused = call(() -> listener.onFailure(cause));
-            }
-        } else {
-            LOG.info("campaign failed, retrying election={} reason={}", election, error.toString());
-            startLater();
-        }
-    }
-
-    private static boolean isTemporary(RuntimeException e) {
-        return e instanceof SessionLostException
-                || e instanceof ClusterUnavailableException
-                || e instanceof ResourceExhaustedException
-                || e instanceof ServerFaultException
-                || e instanceof CallbackRejectedException;
     }
 
     /** Calls the listener, and returns whether it has returned normally. */
@@ -154,8 +169,13 @@ final class RepeatedCampaign<V> implements Candidacy {
     }
 
     @Override
+    public Lifecycle lifecycle() {
+        return healing;
+    }
+
+    @Override
     public void close() {
-        closed = true;
+        healing.close();
         Future<?> campaign = pending;
         if (campaign != null) {
             campaign.cancel(false);
@@ -171,6 +191,6 @@ final class RepeatedCampaign<V> implements Candidacy {
 
     @Override
     public String toString() {
-        return "Candidacy[" + election + (closed ? ", closed]" : "]");
+        return "Candidacy[" + election + (healing.hasEnded() ? ", closed]" : "]");
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.Route;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
@@ -133,6 +134,7 @@ final class LeaderSearch {
             hello.setResume(key);
         } else if (lost != null) {
             hello.setLostSession(lost).addAllLostReceived(session.lostReceived());
+            keeper.keptTags().stream().limit(Limits.KEPT_TAGS).forEach(hello::addKeptTags);
         }
         return hello.build();
     }

@@ -8,6 +8,7 @@ import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Cancel;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.Results;
 import io.holdfast.protocol.v1.SessionKey;
@@ -17,9 +18,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class Session {
     private final int maxQueued;
     private final Observers observers;
     private final @Nullable SessionKey lost;
-    private final AtomicReference<@Nullable ObjLongConsumer<Command>> replyObserver;
+    private final AtomicReference<@Nullable BiConsumer<Command, Reply>> replyObserver;
     private final Outbox outbox = new Outbox();
     private final InFlight inFlight = new InFlight();
     private final Acknowledgements received = new Acknowledgements();
@@ -54,7 +55,7 @@ public final class Session {
             int maxQueued,
             Observers observers,
             @Nullable SessionKey lost,
-            AtomicReference<@Nullable ObjLongConsumer<Command>> replyObserver) {
+            AtomicReference<@Nullable BiConsumer<Command, Reply>> replyObserver) {
         this.replyObserver = replyObserver;
         this.observers = observers;
         this.nanoTime = nanoTime;
@@ -245,18 +246,16 @@ public final class Session {
 
     /**
      * Sets the one observer of this session and its successors. It gets each command that took effect, with its
-     * revision, before the caller does. It runs on the transport's thread, and must not block or throw.
+     * reply, before the caller does. It runs on the transport's thread, and must not block or throw.
      */
-    public void observeReplies(ObjLongConsumer<Command> observer) {
+    public void observeReplies(BiConsumer<Command, Reply> observer) {
         replyObserver.set(observer);
     }
 
     private void observe(PendingRequest pending, Completion.CommandOutcome completion) {
-        ObjLongConsumer<Command> observer = replyObserver.get();
+        BiConsumer<Command, Reply> observer = replyObserver.get();
         if (observer != null && completion.outcome().hasDone()) {
-            observer.accept(
-                    pending.request().getCommand(),
-                    completion.outcome().getDone().getRevision());
+            observer.accept(pending.request().getCommand(), completion.outcome().getDone());
         }
     }
 

@@ -13,7 +13,9 @@ import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +47,7 @@ public final class SessionKeeper implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final ConnectAttempts attempts;
     private final HomeCluster cluster = new HomeCluster();
+    private final Set<Long> keptTags = ConcurrentHashMap.newKeySet();
     private volatile Session session;
     private volatile boolean closing;
     private volatile ClusterRoutes routes;
@@ -147,6 +150,11 @@ public final class SessionKeeper implements AutoCloseable {
     /** Returns the cluster that this client belongs to. */
     public HomeCluster cluster() {
         return cluster;
+    }
+
+    /** Returns the modifiable, thread-safe set of the tags whose bound entries pass to the next session. */
+    public Set<Long> keptTags() {
+        return keptTags;
     }
 
     SessionOptions options() {

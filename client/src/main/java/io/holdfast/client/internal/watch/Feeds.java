@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.watch;
 
-import io.holdfast.client.errors.AuthenticationException;
-import io.holdfast.client.errors.OtherClusterException;
-import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.PendingRequest;
 import io.holdfast.client.internal.session.SessionKeeper;
@@ -79,7 +76,7 @@ final class Feeds {
 
     /**
      * Renews a feed early, because no node serves its watch. The session then finds out whether the reason is
-     * permanent, such as revoked credentials or another cluster.
+     * permanent, such as a revoked token or another cluster.
      */
     void doubt(Feed feed) {
         Renewal renewal = all.get(feed);
@@ -105,10 +102,9 @@ final class Feeds {
         renewal.isUnderWay = false;
         try {
             renewal.renewed(completion.reply().getSubscribed());
-        } catch (PermissionDeniedException | AuthenticationException | OtherClusterException e) {
-            renewal.watches.forEach(watch -> watch.buffer.end(new WatchBuffer.End(() -> e, false), false));
-        } catch (RuntimeException e) { // if the feed lapses meanwhile, the node ends its watches
-            LOG.debug("feed not renewed; trying again name={}", feed.getName(), e);
+        } catch (RuntimeException e) {
+            LOG.debug("feed not renewed name={}", feed.getName(), e);
+            renewal.watches.forEach(watch -> watch.notRenewed(e));
             renewal.dueAt = System.nanoTime() + RETRY_NANOS;
         }
     }

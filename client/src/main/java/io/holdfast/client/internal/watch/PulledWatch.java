@@ -2,8 +2,10 @@
 package io.holdfast.client.internal.watch;
 
 import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.client.watch.ChangeBatch;
 import io.holdfast.client.watch.Watch;
+import io.holdfast.client.watch.WatchPosition;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -13,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A watch from whose buffer the threads of the program take the batches. */
 final class PulledWatch<K, V> implements Watch<K, V> {
+    private final WatchDriver driver;
     private final WatchBuffer buffer;
     private final Function<ReceivedBatch, ChangeBatch<K, V>> typed;
 
-    PulledWatch(WatchBuffer buffer, Function<ReceivedBatch, ChangeBatch<K, V>> typed) {
-        this.buffer = buffer;
+    PulledWatch(WatchDriver driver, Function<ReceivedBatch, ChangeBatch<K, V>> typed) {
+        this.driver = driver;
+        this.buffer = driver.buffer;
         this.typed = typed;
     }
 
@@ -96,7 +100,17 @@ final class PulledWatch<K, V> implements Watch<K, V> {
     }
 
     @Override
+    public WatchPosition position() {
+        return driver.position();
+    }
+
+    @Override
+    public Lifecycle lifecycle() {
+        return driver.healing;
+    }
+
+    @Override
     public void close() {
-        buffer.close();
+        driver.close();
     }
 }

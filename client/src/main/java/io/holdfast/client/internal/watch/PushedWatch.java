@@ -3,7 +3,9 @@ package io.holdfast.client.internal.watch;
 
 import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.concurrent.SerialTask;
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.client.watch.WatchHandle;
+import io.holdfast.client.watch.WatchPosition;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
@@ -104,6 +106,7 @@ public final class PushedWatch implements WatchHandle, Flow.Subscription {
 
     private void finish(Throwable error, boolean isDeletion) {
         Sink target = sink;
+        driver.healing.end(error);
         close();
         try {
             if (target != null) {
@@ -142,9 +145,19 @@ public final class PushedWatch implements WatchHandle, Flow.Subscription {
     }
 
     @Override
+    public WatchPosition position() {
+        return driver.position();
+    }
+
+    @Override
+    public Lifecycle lifecycle() {
+        return driver.healing;
+    }
+
+    @Override
     public void close() {
         sink = null;
-        buffer.close();
+        driver.close();
         onFinished.run();
     }
 }

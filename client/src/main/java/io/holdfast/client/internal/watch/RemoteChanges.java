@@ -12,6 +12,7 @@ import io.holdfast.client.watch.ChangeListener;
 import io.holdfast.client.watch.Changes;
 import io.holdfast.client.watch.Watch;
 import io.holdfast.client.watch.WatchHandle;
+import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.v1.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,16 @@ public record RemoteChanges<K, V>(
     }
 
     @Override
+    public Changes<K, V> after(WatchPosition position) {
+        return new RemoteChanges<>(executor, spec.startingAfter(position), keys, values);
+    }
+
+    @Override
+    public WatchPosition position(long revision) {
+        return watches().position(revision);
+    }
+
+    @Override
     public Changes<K, V> withProgress() {
         return new RemoteChanges<>(executor, spec.withProgress(), keys, values);
     }
@@ -68,7 +79,7 @@ public record RemoteChanges<K, V>(
     }
 
     private Watch<K, V> pull(WatchDriver watch) {
-        return new PulledWatch<>(watch.buffer, this::typed);
+        return new PulledWatch<>(watch, this::typed);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.watch.Baseline;
+import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Subscribed;
 import java.util.concurrent.CompletableFuture;
@@ -88,11 +89,16 @@ public final class Subscriptions {
     }
 
     /** @param named the object that has the name after the subscription; without it, the watch would never end */
-    private static Start startOf(WatchSpec spec, Reply reply, long named) {
+    private Start startOf(WatchSpec spec, Reply reply, long named) {
         long after = spec.after().orElse(reply.getRevision());
         if (named != spec.object()) {
             throw new ObjectDeletedException(
                     "The name " + spec + " of the object was deleted. Open the name again to watch its new object.");
+        }
+        if (executor.client().keeper().cluster().isOther(spec.cluster())) {
+            throw new CompactedException("The position " + new WatchPosition(spec.cluster(), after)
+                    + " is not of the cluster " + executor.client().clusterId()
+                    + ". Read the current state, and watch after its revision.");
         }
         if (after > reply.getRevision()) {
             throw new IllegalArgumentException("The revision " + after + " is above the cluster's current revision "

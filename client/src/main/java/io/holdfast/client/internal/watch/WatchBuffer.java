@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ final class WatchBuffer {
     private static final int EVENT_BYTES = 128;
 
     private final WatchSpec spec;
-    private final Runnable onEnd;
+    private final Consumer<End> onEnd;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<ReceivedBatch> batches = new ArrayDeque<>(2);
@@ -57,7 +58,7 @@ final class WatchBuffer {
     record End(Supplier<RuntimeException> error, boolean isRegular) {}
 
     /** @param onEnd runs once, when the buffer needs no further batch; must not block */
-    WatchBuffer(WatchSpec spec, long after, Runnable onEnd) {
+    WatchBuffer(WatchSpec spec, long after, Consumer<End> onEnd) {
         this.spec = spec;
         this.onEnd = onEnd;
         this.received = after;
@@ -126,7 +127,7 @@ final class WatchBuffer {
             lock.unlock();
         }
         if (last != null) {
-            onEnd.run();
+            onEnd.accept(last);
         }
         if (hasNews) {
             consumer.run();
@@ -211,7 +212,7 @@ final class WatchBuffer {
             lock.unlock();
         }
         if (isFirst) {
-            onEnd.run();
+            onEnd.accept(reason);
         }
         consumer.run();
     }

@@ -2,8 +2,13 @@
 package io.holdfast.client.internal.watch;
 
 import io.grpc.Status;
+import io.holdfast.client.errors.ClusterUnavailableException;
+import io.holdfast.client.errors.PermissionDeniedException;
+import io.holdfast.client.internal.lifecycle.Healing;
 import io.holdfast.client.internal.session.Refusals;
 import io.holdfast.client.internal.transport.Route;
+import io.holdfast.client.lifecycle.Lifecycle;
+import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.StartWatch;
@@ -40,6 +45,7 @@ final class WatchDriver implements WatchCall.Events {
 
     final WatchSpec spec;
     final WatchBuffer buffer;
+    final Healing healing;
     private final Watches watches;
     private final AtomicLong wantedProgress = new AtomicLong();
     private @Nullable WatchCall call;
@@ -49,21 +55,54 @@ final class WatchDriver implements WatchCall.Events {
     private int silences;
     private boolean hasWarned;
 
-    /** Index of the current route, and the number of routes before it whose nodes had too many watches. */
+    /** Index of the current route. */
     private int attempt;
-
-    private int fullNodes;
 
     /** The last refusal of a node with too many watches, in this round of the routes. */
     private @Nullable Refusal full;
 
-    /** True after a node has served the watch. It then waits for nodes that fail, even if all others are full. */
+    /** True after a node has served the watch. It then waits even if all nodes are full. */
     private boolean wasServed;
 
     WatchDriver(Watches watches, WatchSpec spec, long after) {
         this.watches = watches;
         this.spec = spec;
-        this.buffer = new WatchBuffer(spec, after, () -> watches.ended(this));
+        this.buffer = new WatchBuffer(spec, after, this::ended);
+        this.healing = new Healing(watches.client(), "watch of " + spec, this::stop);
+    }
+
+    private void ended(WatchBuffer.End end) {
+        watches.ended(this);
+        healing.end(end.error().get());
+    }
+
+    private void stop(Throwable cause) {
+        if (cause instanceof RuntimeException error) { // only a sink causes another one, and is closed then
+            buffer.end(new WatchBuffer.End(() -> error, false), false);
+        }
+    }
+
+    /** Ends the watch for its consumer. Any thread may call this method. */
+    void close() {
+        healing.close();
+        buffer.close();
+    }
+
+    WatchPosition position() {
+        return watches.position(buffer.delivered());
+    }
+
+    /** Handles a failed renewal of the feed. A time without the right is a gap, which a watch cannot cross. */
+    void notRenewed(RuntimeException cause) {
+        if (cause instanceof PermissionDeniedException) {
+            healing.end(cause);
+        } else if (!isServed()) { // if the feed lapses, the node ends the watch
+            healing.failed(cause);
+        }
+    }
+
+    private boolean isServed() {
+        return call != null && call.hasAnswered();
     }
 
     /** Asks for progress up to a revision, also from later nodes. Any thread may call this method. */
@@ -81,7 +120,6 @@ final class WatchDriver implements WatchCall.Events {
     void begin() {
         leave(false);
         attempt = 0;
-        fullNodes = 0;
         full = null;
         connect();
     }
@@ -89,6 +127,9 @@ final class WatchDriver implements WatchCall.Events {
     void tick() {
         WatchCall current = call;
         callTicks++;
+        if (isServed()) {
+            healing.working();
+        }
         if (callTicks > FORGET_SILENCE_TICKS) {
             silences = 0;
         }
@@ -148,6 +189,11 @@ final class WatchDriver implements WatchCall.Events {
         } else {
             pauseTicks = 1 + ThreadLocalRandom.current().nextInt(MOST_PAUSE_TICKS);
             watches.feeds().doubt(spec.feed());
+            if (full != null) {
+                healing.waiting(Refusals.exceptionFor(full));
+            } else if (healing.state() == Lifecycle.State.ACTIVE) {
+                healing.waiting(new ClusterUnavailableException("No node serves the watch of " + spec + "."));
+            }
         }
     }
 
@@ -195,8 +241,7 @@ final class WatchDriver implements WatchCall.Events {
         watches.post(() -> {
             if (from == call) {
                 leave(false);
-                if (refusal.getCode() == RefusalCode.RESOURCE_EXHAUSTED
-                        && ++fullNodes < watches.routes().size()) {
+                if (refusal.getCode() == RefusalCode.RESOURCE_EXHAUSTED) {
                     full = refusal;
                     tryNext(); // the limit may be that of one node
                 } else {

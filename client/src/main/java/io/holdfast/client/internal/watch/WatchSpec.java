@@ -4,6 +4,7 @@ package io.holdfast.client.internal.watch;
 import io.holdfast.client.internal.codec.WireValues;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.object.ObjectOpener;
+import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Feed;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +17,11 @@ import java.util.OptionalLong;
  * @param object the object whose deletion ends the watch; 0 if the watch follows names
  * @param keyPrefix empty for all keys
  * @param after the revision after which the watch begins; empty for that of its subscription
+ * @param cluster the id of the cluster that has this revision; empty for that of the client
  * @param reportsProgress whether the consumer also gets empty batches
  */
-public record WatchSpec(Feed feed, long object, String keyPrefix, OptionalLong after, boolean reportsProgress) {
+public record WatchSpec(
+        Feed feed, long object, String keyPrefix, OptionalLong after, String cluster, boolean reportsProgress) {
 
     /** Returns the watch of all objects that have a name, one after the other. */
     public static WatchSpec ofName(String name) {
@@ -48,7 +51,7 @@ public record WatchSpec(Feed feed, long object, String keyPrefix, OptionalLong a
                 .setName(ObjectOpener.checked(Objects.requireNonNull(name, "name")))
                 .setPrefix(isPrefix)
                 .build();
-        return new WatchSpec(feed, object, "", OptionalLong.empty(), false);
+        return new WatchSpec(feed, object, "", OptionalLong.empty(), "", false);
     }
 
     /**
@@ -62,7 +65,7 @@ public record WatchSpec(Feed feed, long object, String keyPrefix, OptionalLong a
             throw new IllegalArgumentException(
                     "This key prefix has " + bytes + " bytes. The limit is " + Limits.KEY_PREFIX_BYTES + " bytes.");
         }
-        return new WatchSpec(feed, object, prefix, after, reportsProgress);
+        return new WatchSpec(feed, object, prefix, after, cluster, reportsProgress);
     }
 
     /**
@@ -74,11 +77,16 @@ public record WatchSpec(Feed feed, long object, String keyPrefix, OptionalLong a
         if (revision < 0) {
             throw new IllegalArgumentException("The revision is negative: " + revision);
         }
-        return new WatchSpec(feed, object, keyPrefix, OptionalLong.of(revision), reportsProgress);
+        return new WatchSpec(feed, object, keyPrefix, OptionalLong.of(revision), "", reportsProgress);
+    }
+
+    WatchSpec startingAfter(WatchPosition position) {
+        return new WatchSpec(
+                feed, object, keyPrefix, OptionalLong.of(position.revision()), position.clusterId(), reportsProgress);
     }
 
     public WatchSpec withProgress() {
-        return new WatchSpec(feed, object, keyPrefix, after, true);
+        return new WatchSpec(feed, object, keyPrefix, after, cluster, true);
     }
 
     @Override

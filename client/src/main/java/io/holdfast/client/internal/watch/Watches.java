@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.watch;
 
+import io.holdfast.client.internal.command.ClientContext;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.concurrent.ClientThreads;
-import io.holdfast.client.internal.concurrent.ElasticThreads;
 import io.holdfast.client.internal.session.ClusterRoutes;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.Route;
+import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.v1.Subscribed;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * node ─► WatchCall ─► WatchBuffer ─► PulledWatch: the thread of the program
- *         (transport)              └► PushedWatch: {@link ElasticThreads}; listeners, subscribers and caches
+ *         (transport)              └► PushedWatch: the client's own threads; listeners, subscribers and caches
  * </pre>
  *
  * <p>Watches have their own transport, so that their events delay no call and no keep-alive. The control thread moves
@@ -42,14 +43,14 @@ public final class Watches implements AutoCloseable {
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final WatchBuffer.End CLIENT_CLOSED = new WatchBuffer.End(SessionKeeper::closedException, false);
 
+    private final ClientContext client;
     private final SessionKeeper keeper;
     private final Subscriptions subscriptions;
     private final ClientThreads controlThread = new ClientThreads(null);
     private final ScheduledThreadPoolExecutor control;
-    private final ElasticThreads consumers;
+    private final Executor consumers;
     private final Set<WatchDriver> running = ConcurrentHashMap.newKeySet();
     private final Set<WatchBuffer> unfinished = ConcurrentHashMap.newKeySet();
-    private final Set<Runnable> delayed = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     // The following fields are used only by the control thread.
@@ -63,21 +64,19 @@ public final class Watches implements AutoCloseable {
      * Creates the watches of a client. {@link #of} then finds them.
      *
      * @param executor the executor of the client, without guards
-     * @param loader the context class loader of the threads that run code of the application
      * @param transport creates the transport of the watches
      */
-    public static Watches create(
-            CommandExecutor executor, String clientName, @Nullable ClassLoader loader, Supplier<Channels> transport) {
-        return executor.client().state(Watches.class, () -> new Watches(executor, clientName, loader, transport));
+    public static Watches create(CommandExecutor executor, String clientName, Supplier<Channels> transport) {
+        return executor.client().state(Watches.class, () -> new Watches(executor, clientName, transport));
     }
 
-    private Watches(
-            CommandExecutor executor, String clientName, @Nullable ClassLoader loader, Supplier<Channels> transport) {
-        this.keeper = executor.client().keeper();
+    private Watches(CommandExecutor executor, String clientName, Supplier<Channels> transport) {
+        this.client = executor.client();
+        this.keeper = client.keeper();
         this.subscriptions = new Subscriptions(executor);
         this.control = new ScheduledThreadPoolExecutor(1, controlThread.named("holdfast-watches-" + clientName));
         control.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        this.consumers = new ElasticThreads("holdfast-listener-" + clientName, loader, control);
+        this.consumers = executor.callbacks().ownThreads();
         this.links = new WatchLinks(transport);
         this.feeds = new Feeds(keeper, this::post);
     }
@@ -101,21 +100,6 @@ public final class Watches implements AutoCloseable {
     /** Returns the threads for listeners. Tasks may block, and each caller must bound its tasks. */
     public Executor consumers() {
         return consumers;
-    }
-
-    /** Runs a task on those threads after a delay, or at once if the client is closed first. */
-    public void later(Runnable task, long delayNanos) {
-        delayed.add(task);
-        schedule(() -> runDelayed(task), TimeUnit.NANOSECONDS.toMillis(delayNanos));
-        if (closed) {
-            runDelayed(task);
-        }
-    }
-
-    private void runDelayed(Runnable task) {
-        if (delayed.remove(task)) {
-            consumers.execute(task);
-        }
     }
 
     /** Starts a watch whose batches go to a sink. Blocks until the cluster keeps the changes. */
@@ -230,6 +214,14 @@ public final class Watches implements AutoCloseable {
         return keeper.cluster().id();
     }
 
+    WatchPosition position(long revision) {
+        return new WatchPosition(clusterId(), revision);
+    }
+
+    ClientContext client() {
+        return client;
+    }
+
     WatchLinks links() {
         return links;
     }
@@ -238,14 +230,12 @@ public final class Watches implements AutoCloseable {
         return feeds;
     }
 
-    /** Ends all watches, and waits for a short time until their listeners have returned. */
+    /** Ends all watches. */
     @Override
     public void close() {
         closed = true;
         running.forEach(watch -> watch.buffer.end(CLIENT_CLOSED, true));
         unfinished.forEach(buffer -> buffer.end(CLIENT_CLOSED, true));
-        delayed.forEach(this::runDelayed);
-        consumers.close(CLOSE_NANOS);
         control.shutdown();
         boolean unused = controlThread.awaitEnd(CLOSE_NANOS);
         synchronized (links) {

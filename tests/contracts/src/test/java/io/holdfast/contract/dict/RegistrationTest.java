@@ -8,11 +8,14 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.Registration;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.StaleTokenException;
+import io.holdfast.client.lifecycle.Lifecycle;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.contract.Await;
 import io.holdfast.contract.SharedCluster;
 import io.holdfast.testing.SessionEnds;
+import java.time.Duration;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -75,6 +78,23 @@ class RegistrationTest {
         seen.register("k", "newest");
         old.close();
         assertThat(seen.get("k")).isEqualTo("newest");
+    }
+
+    @Test
+    void entry_returnsWhenItsKeyIsFree_unlessItHasExpired() {
+        Registration removed = dict.register("removed", "v");
+        Registration replaced = dict.register("replaced", "v");
+        Registration expired = dict.expiringAfter(Duration.ofMillis(1)).register("expired", "v");
+        seen.remove("removed");
+        Registration rival = seen.register("replaced", "v");
+        var patiently = Awaitility.await().atMost(Duration.ofMinutes(1));
+        patiently.until(() -> replaced.lifecycle().state() == Lifecycle.State.RESUMING && !replaced.isRegistered());
+        patiently.until(() -> !expired.isRegistered() && seen.containsKey("removed"));
+
+        rival.close();
+
+        patiently.until(() -> replaced.isRegistered() && removed.isRegistered());
+        assertThat(seen.copy()).containsOnlyKeys("removed", "replaced");
     }
 
     @Test
