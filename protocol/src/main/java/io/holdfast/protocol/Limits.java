@@ -148,7 +148,7 @@ public final class Limits {
     public static final int FEEDS_PER_USER = 1_000;
     /** Log time after its last renewal at which a feed ends, in nanoseconds: ten minutes. */
     public static final long FEED_TTL_NANOS = 600_000_000_000L;
-    /** Maximum size of the events of all feeds, in bytes. The oldest ones are removed first. */
+    /** Maximum size of the events of all feeds, in bytes. Those of the largest user are removed first. */
     public static final long HISTORY_BYTES = 64L << 20;
     /** Log time after which an event is removed, in nanoseconds: five minutes. */
     public static final long HISTORY_NANOS = 300_000_000_000L;

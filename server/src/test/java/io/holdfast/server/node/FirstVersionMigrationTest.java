@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.node;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.log.MarkState;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.protocol.ClusterVersions;
@@ -19,13 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades replicas that start from the snapshots that the first release has written at different positions. */
 class FirstVersionMigrationTest {
-    private static final LogEntry RAISING = LogEntry.newBuilder()
-            .setVersion(ClusterVersions.EQUAL_REPLICAS)
-            .setWork(200)
-            .build();
-
-    @Test
-    void replicas_areComparableBeforeTheMigration_andEqualAfterIt(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+@CsvSource({ClusterVersions.EQUAL_REPLICAS + ", 200", ClusterVersions.LATEST + ", 50"})
+void replicas_areComparableAtEachEntryOfTheMigration_andEqualAfterIt(int version, int work, @TempDir Path folder) throws IOException {
+LogEntry raising = LogEntry.newBuilder().setVersion(version).setWork(work).addItems(LogItem.newBuilder().setMark(MarkState.getDefaultInstance())).build();
         RecordedRelease release = RecordedRelease.unpack(RecordedRelease.name(1), folder);
         List<LogEntry> entries = release.entries();
         List<Store> replicas = new ArrayList<>(List.of(release.snapshot(0)));
@@ -38,7 +40,10 @@ class FirstVersionMigrationTest {
                 .singleElement()
                 .isNotNull();
 
-        replicas.forEach(FirstVersionMigrationTest::migrate);
+        List<List<StateDigest>> hashes = replicas.stream().map(store -> migrate(store, raising)).toList();
+
+assertThat(hashes.stream().distinct()).hasSize(1);
+assertThat(hashes.get(0)).hasSizeGreaterThan(1);
 
         assertThat(replicas.stream().map(StateDigest::of).distinct()).hasSize(1);
     }
@@ -51,14 +56,17 @@ class FirstVersionMigrationTest {
         }
     }
 
-    /** Applies entries until no work is left, each with a new kernel. */
-    private static void migrate(Store store) {
+    /** Applies entries until no work is left, each with a new kernel. Returns the hash that decides after each. */
+private static List<StateDigest> migrate(Store store, LogEntry raising) {
+List<StateDigest> hashes = new ArrayList<>();
         for (boolean isUnfinished = true; isUnfinished; ) {
             try (Kernel kernel = new Kernel(store)) {
                 isUnfinished = kernel.apply(
-                                kernel.appliedIndex() + 1, RecordedRelease.TERM, RAISING, ApplyListener.NONE)
-                        .isUnfinished();
-            }
-        }
+                                kernel.appliedIndex() + 1, RecordedRelease.TERM, raising, ApplyListener.NONE)
+                        .isUnfinished(); }
+hashes.add(Objects.requireNonNullElseGet(StateDigest.comparable(store), () -> StateDigest.of(store)));
+assertThat(hashes).hasSizeLessThan(5_000);
+}
+return hashes;
     }
 }

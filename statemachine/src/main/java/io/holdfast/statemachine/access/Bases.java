@@ -58,10 +58,13 @@ final class Bases {
         return bases.isEmpty()
                 || (checked < CHECKED
                         && grants(bases).stream()
-                                .allMatch(basis -> rights.policy().has(basis.getUser(), basis.getGrant())));
+                                .allMatch(rights.known()::holds));
     }
 
-    /** Returns the grants among the bases, and those of the origins that they name. */
+    /** Returns whether this check has evaluated so many bases that no further list holds. */
+boolean isUsedUp() { return checked >= CHECKED; }
+
+/** Returns the grants among the bases, and those of the origins that they name. */
     List<Basis> grants(List<Basis> bases) {
         List<Basis> all = new ArrayList<>(bases);
         Set<Long> seen = new TreeSet<>();

@@ -27,14 +27,17 @@ import org.jspecify.annotations.Nullable;
  * A grant for the empty prefix covers anonymous objects too. Handles, and containers other than the homes of the
  * object, count only while their {@link Bases} hold. A retained handle gives no right to manage.
  */
-public record ObjectRights(Policy policy, View view, Caller caller) {
+public record ObjectRights(Policy policy, View view, Caller caller, KnownRights known) {
     /** Number of the latest containers that an object records besides its first one. */
     private static final int LATEST = 7;
 
     /** Maximum number of containers that an object records, with the earlier ones of further users. */
     private static final int CONTAINERS = 16;
 
-    /** Returns the name that decides the rights to an object; empty if it never had one. */
+    /** Creates rights that keep no results. */
+public ObjectRights(Policy policy, View view, Caller caller) { this(policy, view, caller, new KnownRights(policy, false)); }
+
+/** Returns the name that decides the rights to an object; empty if it never had one. */
     public static String nameOf(ObjectRow row) {
         return row.getName().isEmpty() ? row.getFormerName() : row.getName();
     }
@@ -97,7 +100,7 @@ public record ObjectRights(Policy policy, View view, Caller caller) {
 
     /** Returns whether the caller has the right to an object. */
     public boolean allows(Right right, long object) {
-        return policy.isAdmin(caller.user()) || new RightsSearch(this, right, object).succeeds();
+        return known.allows(caller.user(), Right.RIGHT_ADMIN, "") || new RightsSearch(this, right, object).succeeds();
     }
 
     /** Returns the bases of the caller's right to an object; null if it lacks the right. */

@@ -173,7 +173,13 @@ public final class Policy {
                 : !wanted.getPrefix() && wanted.getName().equals(wider.getName());
     }
 
-    /** Returns all grants of the user. */
+    int grantCount(long user) {
+int count = 0;
+for (List<Grant> grants : grantsByRole(user)) { count += grants.size(); }
+return count;
+}
+
+/** Returns all grants of the user. */
     List<Grant> grants(long user) {
         return grantsByRole(user).stream().flatMap(List::stream).toList();
     }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.access;
 
+import java.util.Map;
+import java.util.TreeMap;
 import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.rows.Basis;
 import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.ObjectRow;
+import io.holdfast.statemachine.access.KnownRights.Proof;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,7 +18,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Searches once, from an object through its containers, for a grant or a handle that gives a caller one right. */
+/**
+ * Searches once, from an object through its containers, for a grant or a handle that gives a caller one right. It stops
+ * at objects that an earlier search has decided, so objects with the same containers share their work.
+ */
 final class RightsSearch {
     /** Maximum number of objects that one search reads. It bounds the depth of nesting, too. */
     private static final int SEARCHED = 64;
@@ -25,6 +31,10 @@ final class RightsSearch {
     private final Bases bases;
     private final Deque<Step> open = new ArrayDeque<>();
     private final Set<Long> seen = new TreeSet<>();
+/** Objects to which the whole rest of the search was reduced, with the number of reads that were left then. */
+private final Map<Long, Integer> bottlenecks = new TreeMap<>();
+/** True if a limit has kept the search from some containers. */
+private boolean isCut;
 
     /**
      * Object that the search has reached.
@@ -32,20 +42,15 @@ final class RightsSearch {
      * @param bases the bases on which it passes its rights to the object of the step before
      */
     private record Step(
-            long object, List<Basis> bases, @Nullable Step before) {}
+            long object, List<Basis> bases, @Nullable Step before, int depth) {}
 
-    /**
-     * Object that gives the right.
-     *
-     * @param handle the handle to it; null if a grant for its name gives the right
-     */
-    private record Found(Step step, String name, @Nullable HandleRow handle) {}
+    
 
     RightsSearch(ObjectRights rights, Right right, long object) {
         this.rights = rights;
         this.right = right;
         this.bases = new Bases(rights);
-        open.add(new Step(object, List.of(), null));
+        open.add(new Step(object, List.of(), null, 0));
         seen.add(object);
     }
 
@@ -56,7 +61,7 @@ final class RightsSearch {
     /** Returns the bases of the caller's right, at least one; null if it lacks the right. */
     @Nullable
     List<Basis> bases() {
-        Found found = find();
+        Proof found = find();
         if (found == null) {
             return null;
         }
@@ -64,55 +69,74 @@ final class RightsSearch {
         HandleRow handle = found.handle();
         if (handle == null) {
             long user = rights.caller().user();
-            Grant grant = rights.policy().grantFor(user, right, found.name());
-            all.add(Bases.of(user, Objects.requireNonNull(grant)));
+            all.add(Bases.of(user, rights.known().grantFor(user, right, found.name())));
         } else if (handle.getBasesCount() == 0) {
-            all.add(Bases.originOf(found.step().object()));
+            all.add(Bases.originOf(found.source()));
         } else {
             all.addAll(handle.getBasesList());
         }
-        for (Step step = found.step(); step != null; step = step.before()) {
-            all.addAll(step.bases());
-        }
+        all.addAll(found.shares());
         return all;
     }
 
-    private @Nullable Found find() {
-        int read = 0;
+    private @Nullable Proof find() {
+long start = open.element().object();
+int read = 0;
         while (read < SEARCHED && !open.isEmpty()) {
             Step step = open.remove();
             // A share is checked only now, because a home mostly gives the right before.
             if (step.bases().isEmpty() || (bases.hold(step.bases()) && seen.add(step.object()))) {
-                read++;
-                Found found = visit(step);
-                if (found != null) {
-                    return found;
-                }
-            }
-        }
-        return null;
-    }
+                Proof found = recallOrVisit(step, SEARCHED - read++);
+if (found != null) { return followBack(step, found); }
+}
+}
+if (bases.isUsedUp()) {
+rights.known().addFailure(right, start, SEARCHED);
+} else if (isCut || !open.isEmpty()) {
+bottlenecks.forEach((object, left) -> rights.known().addFailure(right, object, left));
+} else {
+seen.forEach(object -> rights.known().addFailure(right, object, Integer.MAX_VALUE));
+}
+return null;
+}
 
-    private @Nullable Found visit(Step step) {
+/** Notes the proofs of all objects from a step back to the first one, and returns that of the first one. */
+private Proof followBack(Step step, Proof proof) {
+rights.known().addProof(right, step.object(), proof);
+Step before = step.before();
+return before == null ? proof : followBack(before, rights.known().extend(proof, step.bases()));
+}
+
+private @Nullable Proof recallOrVisit(Step step, int readsLeft) {
+Proof known = rights.known().proof(right, step.object());
+if (known != null && step.depth() + known.length() <= SEARCHED) { return known; }
+if (open.isEmpty() && !isCut) { bottlenecks.put(step.object(), readsLeft); }
+int failsWithin = rights.known().failsWithin(right, step.object());
+if (failsWithin < readsLeft) { return visit(step); }
+isCut |= failsWithin != Integer.MAX_VALUE;
+return null;
+}
+
+private @Nullable Proof visit(Step step) {
         ObjectRow row = rights.row(step.object());
         if (row == null) {
             return null;
         }
         String name = ObjectRights.nameOf(row);
-        if (rights.policy().allows(rights.caller().user(), right, name)) {
-            return new Found(step, name, null);
+        if (rights.known().allows(rights.caller().user(), right, name)) {
+            return new Proof(step.object(), name, null, List.of(), 1);
         }
         HandleRow handle = name.isEmpty() ? rights.handle(step.object()) : null;
         if (handle != null
                 && !(handle.getRetained() && right == Right.RIGHT_MANAGE)
                 && bases.hold(handle.getBasesCount() == 0 ? row.getOriginList() : handle.getBasesList())) {
-            return new Found(step, name, handle);
+            return new Proof(step.object(), name, handle, List.of(), 1);
         }
         int containers = right == Right.RIGHT_MANAGE ? Math.min(1, row.getContainersCount()) : row.getContainersCount();
         for (long container : row.getContainersList().subList(0, containers)) {
             List<Basis> shared = Bases.ofContainer(row.getSharesList(), container);
             if (shared.isEmpty() ? seen.add(container) : !seen.contains(container)) {
-                open.add(new Step(container, shared, step));
+                open.add(new Step(container, shared, step, step.depth() + 1));
             }
         }
         return null;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.statemachine.access.KnownRights;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -56,7 +59,10 @@ public final class AccessControl {
 
     private Sharer sharer = Sharer.UNCONDITIONAL;
 
-    AccessControl(ApplyContext context) {
+    /** Rights that were checked since the last {@link #settle}. The budget of an entry bounds their number. */
+private final Map<Caller, ObjectRights> checked = new LinkedHashMap<>();
+
+AccessControl(ApplyContext context) {
         this.context = context;
     }
 
@@ -96,16 +102,29 @@ public final class AccessControl {
     /** Begins a step of the current command in the same way. */
     @Nullable
     CommandOutcome beginStep(Command step, Call<?, ?> call) {
-        return begin(Objects.requireNonNull(caller), step, call);
+        checked.values().forEach(rights -> rights.known().forgetFailures());
+return begin(Objects.requireNonNull(caller), step, call);
     }
 
     void end() {
+settle();
         caller = null;
         container = 0;
         sharer = Sharer.UNCONDITIONAL;
     }
 
-    private boolean recordsBases() {
+    /**
+ * Counts the work of the checks so far, and forgets their results. The work of a command counts after it, so that
+ * the number of a user's grants cannot make a transaction exceed its limit.
+ */
+void settle() {
+if (!checked.isEmpty()) {
+checked.values().forEach(rights -> context.rows().spend(rights.known().work()));
+checked.clear();
+}
+}
+
+private boolean recordsBases() {
         return policy.isEnabled() && context.version() >= ClusterVersions.REVOCABLE_SHARES;
     }
 
@@ -179,7 +198,8 @@ public final class AccessControl {
     }
 
     private ObjectRights rights(Caller from) {
-        return new ObjectRights(policy, context.rows(), from);
+        if (!policy.isEnabled() || context.version() < ClusterVersions.SINGLE_CHECKS) { return new ObjectRights(policy, context.rows(), from); }
+return checked.computeIfAbsent(from, absent -> new ObjectRights(policy, context.rows(), from, new KnownRights(policy, true)));
     }
 
     // Changes.
@@ -200,7 +220,8 @@ public final class AccessControl {
             continueFrom(Tables.PARKED.key());
             revoking = true;
         }
-        policy = next; // must be last: a rollback of the rows does not restore it
+        settle();
+policy = next; // must be last: a rollback of the rows does not restore it
         return CommandOutcome.acknowledged();
     }
 
@@ -261,7 +282,8 @@ public final class AccessControl {
             }
             for (View.Row<ParkedRow> row : rows) {
                 context.attempt("check the right of the wait " + row.key(), () -> endIfDenied(row.key()));
-                next = row.key().next();
+                settle();
+next = row.key().next();
                 if (!context.mayContinue()) {
                     return next;
                 }

@@ -24,7 +24,8 @@ public final class ApplyResult {
     private final List<RequestOutcome> requests = new ArrayList<>();
     private final List<String> limitsReached = new ArrayList<>();
     private final List<Batch> batches = new ArrayList<>();
-    private final List<WatchEvent> openEvents = new ArrayList<>();
+    private final List<Long> accounts = new ArrayList<>();
+private final List<WatchEvent> openEvents = new ArrayList<>();
     private final long index;
     private boolean revoking;
     private int marks;
@@ -193,7 +194,11 @@ public final class ApplyResult {
         return openEvents;
     }
 
-    void addBatch(Batch batch) {
+    /** Returns the account of the history for the batch with that index. */
+long accountOf(int batch) { return accounts.get(batch); }
+
+void addBatch(Batch batch, long account) {
+accounts.add(account);
         batches.add(batch);
     }
 

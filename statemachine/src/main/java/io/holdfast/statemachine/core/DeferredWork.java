@@ -144,7 +144,8 @@ final class DeferredWork {
             if (!context.attempt("deferred " + pending.table + " " + key, () -> part.accept(key.number(0)))) {
                 drop(pending.table, key); // otherwise every entry would meet the fault again
             }
-            context.usage().settle(); // the next part may depend on a quota
+            context.access().settle();
+context.usage().settle(); // the next part may depend on a quota
             context.events().seal();
             turns += i == 0 || share >= WorkBudget.LEAST_SHARE ? 1 : 0;
         }

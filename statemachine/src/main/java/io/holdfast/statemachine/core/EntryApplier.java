@@ -68,13 +68,13 @@ public final class EntryApplier {
         this.context = new ApplyContext(rows, kinds);
         this.backlog = new Backlog(context, context.usage(), this::apply);
         this.migration = new Migration(context);
-        this.history = new History(context);
+        this.history = new History(context, context.feeds());
         this.meta = meta(rows);
         context.access().load();
         context.usage().quotas().load();
         context.feeds().load();
         history.load();
-        this.historyState = history.state(meta.getRevision(), context.feeds());
+        this.historyState = history.state(meta.getRevision());
         if (meta.getVersion() > ClusterVersions.LATEST) {
             throw new IllegalStateException(
                     "the state has version " + meta.getVersion() + ", but this release supports versions up to "
@@ -162,12 +162,13 @@ public final class EntryApplier {
         context.result().setWorkBeforeItems(rows.work());
         backlog.apply(entry, listener);
         removeUnreachable();
-        rows.spend(migrationWork);
+        context.access().settle();
+rows.spend(migrationWork);
         context.usage().settle();
         ApplyResult result = context.commit();
         result.setRevoking(context.access().isRevoking());
         meta = meta(rows);
-        historyState = history.state(meta.getRevision(), context.feeds());
+        historyState = history.state(meta.getRevision());
         result.setRemaining(Backlog.length(meta), Backlog.length(meta) > 0 || earliestTimer() <= now);
         return result;
     }
@@ -225,7 +226,8 @@ public final class EntryApplier {
                         "begin garbage collection", () -> context.garbage().begin(item.getCollect()));
             case ITEM_NOT_SET -> throw LogEntryParser.unknownItem(context.index());
         }
-        context.feeds().settle();
+        context.access().settle();
+context.feeds().settle();
         context.events().seal();
     }
 
@@ -298,7 +300,8 @@ public final class EntryApplier {
     /** Checks the rights and the guards of a command, and applies it. */
     private CommandOutcome run(Caller caller, Command command) {
         try {
-            Call<ApplyContext, CommandOutcome> call = context.kinds().describe(command);
+            context.access().settle(); // acknowledgements and earlier tasks may have changed the handles
+Call<ApplyContext, CommandOutcome> call = context.kinds().describe(command);
             CommandOutcome denied = context.access().begin(caller, command, call);
             if (denied != null) {
                 return denied;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.statemachine.store.Tables;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.EntryPut;
 import io.holdfast.protocol.v1.EntryRemoved;
@@ -29,6 +31,8 @@ public final class Events {
     private long sealed;
     /** Work for the events of the current command. It counts afterwards, so that no watcher changes its result. */
     private long unspent;
+/** Account of the history for the events of the current step. */
+private long account;
 
     Events(EntryContext context, Feeds feeds) {
         this.context = context;
@@ -66,7 +70,8 @@ public final class Events {
         if (event.hasChanged() && !open.isEmpty() && open.get(open.size() - 1).equals(event)) {
             return;
         }
-        open.add(event);
+        if (open.isEmpty() && context.version() >= ClusterVersions.FAIR_HISTORY) { account = context.rows().uncounted(() -> accountOf(name)); }
+open.add(event);
         long work = 1L + event.getSerializedSize() / BYTES_PER_UNIT;
         if (context.isInCommand()) {
             unspent += work;
@@ -75,7 +80,13 @@ public final class Events {
         }
     }
 
-    /** Reports that the contents of an object have changed, for a kind whose events have no contents. */
+    /** Returns the user of the current command. Without one, the feed of the name decides. */
+private long accountOf(String name) {
+long user = context.isInCommand() ? context.rows().require(Tables.SESSIONS, Sessions.key(context.session())).getUser() : 0;
+return user > 0 ? user : feeds.accountOf(name);
+}
+
+/** Reports that the contents of an object have changed, for a kind whose events have no contents. */
     public void changed(ObjectId object) {
         record(object, event -> event.setChanged(ObjectChanged.getDefaultInstance()));
     }
@@ -112,7 +123,7 @@ public final class Events {
             if (context.revision() == sealed) {
                 context.nextRevision();
             }
-            context.result().addBatch(Batch.of(open));
+            context.result().addBatch(Batch.of(open), account);
             open.clear();
         }
         context.rows().spend(unspent);

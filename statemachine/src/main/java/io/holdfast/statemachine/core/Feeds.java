@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Feed;
@@ -44,7 +48,7 @@ public final class Feeds {
         return index.size() == 0;
     }
 
-    /** Returns the revision of the creation of each feed. Later changes do not affect the map. */
+    /** Returns {@link FeedRules#start} of each feed. Later changes do not affect the map. */
     Map<Key, Long> since() {
         return index.since();
     }
@@ -54,7 +58,30 @@ public final class Feeds {
         return !isEmpty() && !name.isEmpty() && index.covers(name);
     }
 
-    /** Returns the feeds that cover a name: its own, then those of its prefixes, the longest first. */
+    /** Returns the user that created the narrowest feed of a covered name; without a user, the feed is the account. */
+long accountOf(String name) {
+FeedRow row = context.rows().require(Tables.FEEDS, FeedRules.key(Objects.requireNonNull(index.narrowest(name))));
+return row.getUser() > 0 ? row.getUser() : row.getSince();
+}
+
+/** Notes that the history has dropped events of these names, up to these revisions. No rollback may follow. */
+void raiseFloors(Map<String, Long> dropped) {
+List<Map.Entry<String, Long>> latestFirst = new ArrayList<>(dropped.entrySet());
+latestFirst.sort(Map.Entry.comparingByValue(Comparator.reverseOrder())); // so one visit suffices for each feed
+Set<Feed> visited = new LinkedHashSet<>();
+for (Map.Entry<String, Long> last : latestFirst) {
+for (Feed feed = index.narrowest(last.getKey()); feed != null && visited.add(feed); feed = index.wider(feed)) {
+FeedRow row = context.rows().require(Tables.FEEDS, FeedRules.key(feed));
+if (FeedRules.start(row) < last.getValue()) {
+FeedRow raised = row.toBuilder().setFloor(last.getValue()).build();
+context.rows().upsert(Tables.FEEDS, FeedRules.key(feed), raised);
+index.setStart(feed, raised);
+}
+}
+}
+}
+
+/** Returns the feeds that cover a name: its own, then those of its prefixes, the longest first. */
     public static List<FeedInspection> inspect(ReadContext context, String name) {
         if (name.isEmpty()) {
             return List.of();
@@ -116,15 +143,15 @@ public final class Feeds {
                         key,
                         row.setDeadline(context.now() + Limits.FEED_TTL_NANOS).build());
         written = new Written(FeedRules.feed(key), before);
-        return subscribed(row.getSince());
+        return subscribed(row.build());
     }
 
-    private CommandOutcome subscribed(long since) {
+    private CommandOutcome subscribed(FeedRow feed) {
         long floor = HistoryReader.head(context.rows()).getFloor();
         return new CommandOutcome.Done(Reply.newBuilder()
                 .setSubscribed(Subscribed.newBuilder()
-                        .setSince(since)
-                        .setOldest(Math.max(since, floor))
+                        .setSince(feed.getSince())
+                        .setOldest(Math.max(FeedRules.start(feed), floor))
                         .setTtlNanos(Limits.FEED_TTL_NANOS)));
     }
 

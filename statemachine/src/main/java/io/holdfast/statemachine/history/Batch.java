@@ -21,7 +21,8 @@ public record Batch(List<WatchEvent> events, ByteString encoded) {
         return new Batch(batch.getEventsList(), batch.toByteString());
     }
 
-    static Batch parse(ByteString encoded) {
+    /** Decodes a batch of the history. */
+public static Batch parse(ByteString encoded) {
         try {
             return new Batch(EventBatch.parseFrom(encoded).getEventsList(), encoded);
         } catch (InvalidProtocolBufferException e) {

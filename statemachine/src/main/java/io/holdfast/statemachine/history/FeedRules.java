@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.history;
 
+import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.Refusal;
@@ -48,7 +49,10 @@ public final class FeedRules {
         return feed.getPrefix() ? name.startsWith(feed.getName()) : name.equals(feed.getName());
     }
 
-    /** Returns the key of the feed in FEEDS. */
+    /** Returns the revision after which a feed lacks only the events that are too old for the history. */
+public static long start(FeedRow feed) { return Math.max(feed.getSince(), feed.getFloor()); }
+
+/** Returns the key of the feed in FEEDS. */
     public static Key key(Feed feed) {
         return Tables.FEEDS.key(feed.getPrefix() ? PREFIX : NAME, feed.getName());
     }

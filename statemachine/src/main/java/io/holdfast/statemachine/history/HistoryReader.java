@@ -38,13 +38,13 @@ public record HistoryReader(View view, long revision) {
         HistoryHeadRow head = head(view);
         FeedRow feed = view.get(Tables.FEEDS, FeedRules.key(filter.feed()));
         Refusal ended =
-                HistoryState.refusal(filter.feed(), feed == null ? null : feed.getSince(), head.getFloor(), after);
+                HistoryState.refusal(filter.feed(), feed == null ? null : FeedRules.start(feed), head.getFloor(), after);
         if (ended != null) {
             return new HistoryPage(List.of(), after, ended);
         }
         List<Batch> selected = new ArrayList<>();
         long bytes = 0;
-        for (HistoryRow row = rowAfter(after, head); row != null; row = next(row, head)) {
+        for (HistoryRow row = rowAfter(after, head); row != null; row = rowFrom(row.getRevision(), head)) {
             for (ByteString encoded : row.getBatchesList()) {
                 Batch batch = Batch.parse(encoded);
                 if (batch.revision() <= after) {
@@ -65,16 +65,17 @@ public record HistoryReader(View view, long revision) {
 
     /** Returns the row with the first event after a position; null if there is no such event. */
     private @Nullable HistoryRow rowAfter(long after, HistoryHeadRow head) {
-        return after >= head.getEnd()
-                ? null
-                : Objects.requireNonNull(view.last(
-                                Tables.HISTORY, Tables.HISTORY.key(head.getFloor()), Tables.HISTORY.key(after + 1)))
-                        .row();
-    }
+        if (after >= head.getEnd()) { return null; }
+View.Row<HistoryRow> last = view.last(Tables.HISTORY, Tables.HISTORY.key(head.getFloor()), Tables.HISTORY.key(after + 1));
+return last != null && last.row().getRevision() > after ? last.row() : rowFrom(after, head);
+}
 
-    private @Nullable HistoryRow next(HistoryRow row, HistoryHeadRow head) {
-        return row.getRevision() == head.getEnd()
-                ? null
-                : view.require(Tables.HISTORY, Tables.HISTORY.key(row.getRevision()));
+/** Returns the row with that key, or the next one if a full history has dropped it; null if there is none. */
+private @Nullable HistoryRow rowFrom(long key, HistoryHeadRow head) {
+if (key == head.getEnd()) { return null; }
+HistoryRow row = view.get(Tables.HISTORY, Tables.HISTORY.key(key));
+if (row != null) { return row; }
+var later = view.scan(Tables.HISTORY, Tables.HISTORY.key(key), Tables.HISTORY.key(head.getEnd()), 1);
+return later.isEmpty() ? null : later.get(0).row();
     }
 }

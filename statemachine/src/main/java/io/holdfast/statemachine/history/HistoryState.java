@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Feeds and bounds of the history after an entry. Immutable, so any thread may use it.
  *
  * @param revision the revision after the entry; the events of later entries have greater ones
- * @param feeds the revision at which each feed was created, by {@link FeedRules#key}
- * @param floor the revision after which the history has all events
+ * @param feeds {@link FeedRules#start} of each feed, by {@link FeedRules#key}
+ * @param floor the revision up to which the history has removed the events of all feeds
  * @param bytes the size that counts against {@link io.holdfast.protocol.Limits#HISTORY_BYTES}
  */
 public record HistoryState(long revision, Map<Key, Long> feeds, long floor, long bytes) {

@@ -132,7 +132,8 @@ class FeedsTest {
         }
 
         assertThat(late.next()).isEqualTo("COMPACTED");
-        assertThat(new Watcher(script, "D", "", script.kernel().history().floor())
+        long oldest = script.call(script.session("a"), Watcher.subscribing("D")).getDone().getSubscribed().getOldest();
+assertThat(new Watcher(script, "D", "", oldest)
                         .read(Long.MAX_VALUE)
                         .batches())
                 .hasSize(67);
