@@ -4,6 +4,7 @@ package io.holdfast.server.admin;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.server.access.FairTasks;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LimitReachedException;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class LimitedCalls {
     private final int limit;
     private final LimitMetrics metrics;
     private final UserShares inFlight;
-    private final ThreadPoolExecutor threads;
+    private final FairTasks threads;
 
     /** Task whose failure is reported to the caller. */
     interface Task<T> {
@@ -52,7 +52,8 @@ final class LimitedCalls {
         this.metrics = metrics;
         this.inFlight = new UserShares(limit);
         // The limit bounds the queue.
-        this.threads = NodeThreads.pool(threadName, Math.min(limit, threadCount), Duration.ofSeconds(IDLE_SECONDS));
+        this.threads = new FairTasks(
+                NodeThreads.pool(threadName, Math.min(limit, threadCount), Duration.ofSeconds(IDLE_SECONDS)));
         metrics.watch(limitName, limit, inFlight, UserShares::used);
     }
 
@@ -60,7 +61,7 @@ final class LimitedCalls {
     <T> void run(StreamObserver<T> caller, Task<T> task) {
         answer(caller, () -> {
             CompletableFuture<T> result = new CompletableFuture<>();
-            threads.execute(() -> run(caller, task, result));
+            threads.execute(CallGuard.user(), () -> run(caller, task, result));
             return result;
         });
     }

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.http;
 
+import io.holdfast.server.access.FairTasks;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.threads.NodeThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 
 /** Threads for requests that block. Requests above their queue are refused. Safe for any thread. */
 public final class WebThreads {
     private static final int QUEUED = 64;
 
-    private final ThreadPoolExecutor threads;
+    private final FairTasks threads;
     private final UserShares shares;
 
     /** Creates the pool. Its threads end when they are idle. */
     public WebThreads(String name, int count) {
         shares = new UserShares(QUEUED + count);
-        threads = NodeThreads.pool(name, count, Duration.ofSeconds(30)); // the shares bound its queue
+        threads = new FairTasks(NodeThreads.pool(name, count, Duration.ofSeconds(30))); // the shares bound it
     }
 
     /** Returns the response of a task for a caller without a user. */
@@ -40,6 +40,6 @@ public final class WebThreads {
                         shares.release(user);
                     }
                 },
-                threads);
+                work -> threads.execute(user, work));
     }
 }

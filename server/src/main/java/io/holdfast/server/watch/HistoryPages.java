@@ -2,6 +2,7 @@
 package io.holdfast.server.watch;
 
 import io.holdfast.protocol.v1.Feed;
+import io.holdfast.server.access.FairTasks;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class HistoryPages {
     private static final int OVERHEAD = 2_048;
 
     private final WatchedNode node;
-    private final Executor reader;
+    private final FairTasks reader;
     private final WatchMetrics metrics;
     private final TreeMap<Start, Page> pages =
             new TreeMap<>(Comparator.comparing((Start start) -> start.feed().getName())
@@ -44,7 +45,7 @@ final class HistoryPages {
     /** @param reader one thread, which may block */
     HistoryPages(WatchedNode node, Executor reader, WatchMetrics metrics) {
         this.node = node;
-        this.reader = reader;
+        this.reader = new FairTasks(reader);
         this.metrics = metrics;
     }
 
@@ -68,10 +69,12 @@ final class HistoryPages {
     }
 
     /** Reads the page that follows a revision. Each watcher has at most one such request, which bounds the queue. */
-    void load(Feed feed, long position, Listener listener) {
+    void load(long user, Feed feed, long position, Listener listener) {
         try {
-            reader.execute(() -> listener.loaded(
-                    listener.isWaiting() && (find(feed, position) != null || read(new Start(feed, position)))));
+            reader.execute(
+                    user,
+                    () -> listener.loaded(
+                            listener.isWaiting() && (find(feed, position) != null || read(new Start(feed, position)))));
         } catch (RejectedExecutionException e) { // the node stops
             listener.loaded(false);
         }

@@ -172,7 +172,7 @@ final class Watcher implements HistoryPages.Listener {
         }
         if (page == null && !isLoading) {
             isLoading = true;
-            context.history().load(group.filter.feed(), position, this);
+            context.history().load(call.login.user(), group.filter.feed(), position, this);
         }
         return page;
     }

@@ -123,7 +123,7 @@ public final class Batcher implements AutoCloseable {
     }
 
     private void enqueue(GatewayRequest request) {
-        queue.add(request.lane(), request);
+        queue.add(request.lane(), request.user(), request);
         queuedForEntry += request.needsEntry() ? 1 : 0;
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.log;
 
+import io.holdfast.server.access.UserShares;
+import io.holdfast.server.access.UserTurns;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.function.ToIntFunction;
  * <em>busy</em> from then on. Quiet lanes are served in the order of their arrival. Busy lanes take turns, and get one
  * quantum for each turn (deficit round robin). The first half of a batch is for quiet lanes and the second for busy
  * ones; either may use room that the other does not need. If the busy lanes got nothing, the next batch begins with
- * them.
+ * them. Within each half the users take turns, however many sessions they have.
  *
  * <p>This class is not thread-safe.
  *
@@ -34,8 +36,8 @@ public final class FairQueue<T> {
     private final ToIntFunction<T> costOf;
     private final ToIntFunction<T> bytesOf;
     private final Map<Object, Lane<T>> lanes = new HashMap<>();
-    private final ArrayDeque<Lane<T>> quiet = new ArrayDeque<>();
-    private final ArrayDeque<Lane<T>> busy = new ArrayDeque<>();
+    private final UserTurns<Lane<T>> quiet = new UserTurns<>();
+    private final UserTurns<Lane<T>> busy = new UserTurns<>();
 
     private boolean isBusyFirst;
     private int longLanes;
@@ -44,11 +46,13 @@ public final class FairQueue<T> {
 
     private static final class Lane<T> {
         final Object key;
+        long user;
         final ArrayDeque<T> requests = new ArrayDeque<>(2);
         long credit = QUANTUM;
         long bytes;
 
-        Lane(Object key) {
+        Lane(Object key, long user) {
+            this.user = user;
             this.key = key;
         }
     }
@@ -63,12 +67,15 @@ public final class FairQueue<T> {
     }
 
     /** Adds a request behind those with an equal key, even if their lane has no room. */
-    void add(Object key, T request) {
+    void add(Object key, long user, T request) {
         Lane<T> lane = lanes.get(key);
         if (lane == null) {
-            lane = new Lane<>(key);
+            lane = new Lane<>(key, user);
             lanes.put(key, lane);
-            quiet.add(lane);
+            quiet.add(lane.user, lane);
+        }
+        if (user != UserShares.NO_USER) { // a lane may begin with a request that names none
+            lane.user = user;
         }
         lane.requests.add(request);
         longLanes += lane.requests.size() == SHORT_LANE ? 1 : 0;
@@ -88,18 +95,18 @@ public final class FairQueue<T> {
      * @param batch adds a request, or returns false; it must accept the first one
      */
     void fill(long units, Predicate<T> batch) {
-        ArrayDeque<Lane<T>> first = isBusyFirst ? busy : quiet;
-        ArrayDeque<Lane<T>> second = isBusyFirst ? quiet : busy;
+        UserTurns<Lane<T>> first = isBusyFirst ? busy : quiet;
+        UserTurns<Lane<T>> second = isBusyFirst ? quiet : busy;
         boolean isBusyServed = false;
         long used = 0;
         while (size > 0) {
-            ArrayDeque<Lane<T>> turn = second.isEmpty() || (used <= units / 2 && !first.isEmpty()) ? first : second;
+            UserTurns<Lane<T>> turn = second.isEmpty() || (used <= units / 2 && !first.isEmpty()) ? first : second;
             Lane<T> lane = turn.element();
             T request = lane.requests.element();
             int cost = costOf.applyAsInt(request);
             if (cost > lane.credit) {
                 lane.credit += QUANTUM;
-                busy.add(turn.remove());
+                busy.add(lane.user, turn.remove());
             } else if (batch.test(request)) {
                 lane.credit -= cost;
                 used += cost;
@@ -112,7 +119,7 @@ public final class FairQueue<T> {
         isBusyFirst = !isBusyServed && !busy.isEmpty();
     }
 
-    private void removeFirst(ArrayDeque<Lane<T>> turn) {
+    private void removeFirst(UserTurns<Lane<T>> turn) {
         Lane<T> lane = turn.element();
         longLanes -= lane.requests.size() == SHORT_LANE ? 1 : 0;
         count(lane, -1, lane.requests.remove());

@@ -3,6 +3,7 @@ package io.holdfast.server.gateway.log;
 
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.ValueParts;
+import io.holdfast.server.access.UserShares;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
@@ -23,6 +24,12 @@ public interface GatewayRequest {
      */
     default Object lane() {
         return NODE;
+    }
+
+    /** Returns the user whose turn the request needs. */
+    default long user() {
+        WindowShare share = share();
+        return share == null ? UserShares.NO_USER : share.window().user();
     }
 
     /** Returns whether this request must be the last one of its entry, because it needs the state after the entry. */
@@ -106,6 +113,11 @@ public interface GatewayRequest {
      * @param begin is called when the request has its turn, and returns false if the session is no longer needed
      */
     record SessionOpening(LogItem item, BooleanSupplier begin) implements GatewayRequest {
+        @Override
+        public long user() {
+            return item.getOpen().getUser();
+        }
+
         @Override
         public Object lane() {
             return new Object();

@@ -15,6 +15,9 @@ public record WindowShare(Window window, long cost, int largeResult) {
 
         void release(WindowShare share);
 
+        /** Returns the user of the stream. Does not block. */
+        long user();
+
         /**
          * Returns whether the stream has ended and its credentials are no longer valid. A true result never changes, so
          * the commands that are dropped leave no gap. Only the thread that appends calls this method.

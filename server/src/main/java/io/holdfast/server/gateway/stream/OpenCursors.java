@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.CursorOpened;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.server.access.FairTasks;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.WindowShare;
@@ -57,6 +58,7 @@ final class OpenCursors implements AutoCloseable {
     private final SecureRandom random = new SecureRandom();
     private final AtomicInteger deferringBatches = new AtomicInteger();
     private final ThreadPoolExecutor reader;
+    private final FairTasks turns;
 
     private static final class Open {
         final SessionStream stream;
@@ -75,6 +77,7 @@ final class OpenCursors implements AutoCloseable {
     OpenCursors(String node) {
         // The queue also has room for the reserve of the shares, and for deferred queries.
         reader = NodeThreads.pool("cursors-" + node, 1, Duration.ZERO, new ArrayBlockingQueue<>(2 * QUEUED_QUERIES));
+        turns = new FairTasks(reader);
     }
 
     /**
@@ -126,7 +129,7 @@ final class OpenCursors implements AutoCloseable {
             refuse(stream);
             return;
         }
-        boolean isAccepted = submit(() -> {
+        boolean isAccepted = submit(user, () -> {
             queryShares.release(user);
             try {
                 answerAndSend(stream, query, () -> answer(stream, query));
@@ -159,7 +162,7 @@ final class OpenCursors implements AutoCloseable {
                 .map(WindowShare::copy)
                 .toList();
         deferringBatches.addAndGet(batches);
-        boolean isAccepted = submit(() -> {
+        boolean isAccepted = submit(UserShares.NO_USER, () -> {
             try (cursor) {
                 queries.forEach(each -> answerAndSend(
                         each.stream(),
@@ -177,9 +180,9 @@ final class OpenCursors implements AutoCloseable {
         }
     }
 
-    private boolean submit(Runnable task) {
+    private boolean submit(long user, Runnable task) {
         try {
-            reader.execute(task);
+            turns.execute(user, task);
             return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("cursor query rejected", e);
@@ -253,7 +256,7 @@ final class OpenCursors implements AutoCloseable {
             cursorShares.release(closing.user);
         }
         // A cursor closes only after its running read, which may hang.
-        if (!closing.isRead || !submit(closing.cursor::close)) {
+        if (!closing.isRead || !submit(closing.user, closing.cursor::close)) {
             closing.cursor.close();
         }
     }

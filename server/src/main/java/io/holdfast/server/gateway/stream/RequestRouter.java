@@ -100,6 +100,11 @@ final class RequestRouter implements RequestWindow.Target {
     }
 
     @Override
+    public long user() {
+        return stream.identity.caller().user();
+    }
+
+    @Override
     public boolean isValid() {
         return stream.identity.isValid(permissions.policy());
     }

@@ -67,6 +67,8 @@ final class RequestWindow implements WindowShare.Window {
         /** Returns whether the credentials of the stream are still valid. */
         boolean isValid();
 
+        long user();
+
         /** Reports that a request could not be forwarded. */
         void failed(RuntimeException failure);
     }
@@ -254,6 +256,11 @@ final class RequestWindow implements WindowShare.Window {
         if (!waiting.isEmpty()) {
             pump();
         }
+    }
+
+    @Override
+    public long user() {
+        return target.user();
     }
 
     @Override

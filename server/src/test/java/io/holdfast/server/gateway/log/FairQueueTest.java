@@ -39,7 +39,7 @@ class FairQueueTest {
 
     private Call add(int lane, int cost) {
         Call call = new Call(lane, calls++, cost);
-        queue.add(lane, call);
+        queue.add(lane, 0, call);
         return call;
     }
 
@@ -196,5 +196,25 @@ class FairQueueTest {
             add(lane, 1);
         }
         return count;
+    }
+
+    @Test
+    void userWithManySessions_getsTheShareOfOneUser() {
+        for (int i = 0; i < 2_000; i++) {
+            queue.add(i % 200, 1, new Call(i % 200, i, 100));
+        }
+        for (int i = 0; i < 2_000; i++) {
+            queue.add(BYSTANDER, 2, new Call(BYSTANDER, i, 100));
+        }
+
+        assertThat(batch().get(1).lane()).isEqualTo(BYSTANDER);
+        for (int i = 0; i < 20; i++) {
+            batch();
+        } // until no lane is quiet
+        List<Call> served = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            served.addAll(batch());
+        }
+        assertThat(served.stream().filter(call -> call.lane() == BYSTANDER)).hasSizeBetween(900, 1_100);
     }
 }

@@ -78,6 +78,11 @@ class RequestWindowTest {
         }
 
         @Override
+        public long user() {
+            return 0;
+        }
+
+        @Override
         public boolean isValid() {
             return isValid;
         }
