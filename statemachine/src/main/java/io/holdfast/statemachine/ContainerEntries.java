@@ -25,6 +25,7 @@ import io.holdfast.protocol.v1.SetQuery;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.dict.DictQueryHandler;
+import io.holdfast.statemachine.ratelimiter.RateLimiterMachine;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.rows.QueueRow;
@@ -89,6 +90,7 @@ public final class ContainerEntries {
             case KIND_LIST -> ofList(position(after));
             case KIND_ARRAY -> ofArray(position(after));
             case KIND_QUEUE -> ofQueue(position(after), PAGE);
+            case KIND_RATE_LIMITER -> ofLimiter(after, PAGE);
             case KIND_VALUE -> new Page(find(Conditions.of(0)).stream(), 0);
             case KIND_ELECTION ->
                 new Page(
@@ -102,6 +104,11 @@ public final class ContainerEntries {
 
     /** Returns the entry with a key. */
     public Optional<Entry> find(Value key) {
+        if (inspection.hasRateLimiter()) {
+            return ofLimiter(key.getText(), 1).entries().stream()
+                    .filter(bucket -> bucket.key().equals(key))
+                    .findAny();
+        }
         if (inspection.hasQueue()) {
             return ofQueue(Math.max(0, EntryCommands.index(key) - 1), 1).entries().stream()
                     .filter(item -> item.key().equals(key))
@@ -191,6 +198,22 @@ public final class ContainerEntries {
         Stream<Entry> cells =
                 LongStream.range(first, end).boxed().flatMap(index -> find(Conditions.of(index)).stream());
         return new Page(cells, end < inspection.getArray().getLength() ? end : 0);
+    }
+
+    /** Returns the stored keys from one on, with the permits of their buckets. */
+    private Page ofLimiter(String first, int limit) {
+        var buckets = RateLimiterMachine.buckets(state.context, object, first, limit + 1);
+        Stream<Entry> entries = buckets.stream()
+                .limit(limit)
+                .map(bucket -> new Entry(
+                        Value.newBuilder().setText(bucket.key()).build(),
+                        Conditions.of(bucket.permits()),
+                        ContentEntry.newBuilder()
+                                .setLeftNanos(bucket.nanosUntilFull())
+                                .build(),
+                        0));
+        return new Page(
+                entries.toList(), buckets.size() > limit ? buckets.get(limit).key() : "");
     }
 
     /** Returns up to {@code limit} items of a queue with greater ids than {@code after}. */

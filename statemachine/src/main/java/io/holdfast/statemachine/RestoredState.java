@@ -81,8 +81,8 @@ public final class RestoredState {
         if (rows.version() >= ClusterVersions.WATCHES) {
             removeAll(rows, Tables.FEEDS);
             removeAll(rows, Tables.HISTORY);
-removeAll(rows, Tables.HISTORY_ACCOUNTS);
-removeAll(rows, Tables.HISTORY_LINKS);
+            removeAll(rows, Tables.HISTORY_ACCOUNTS);
+            removeAll(rows, Tables.HISTORY_LINKS);
             HistoryHeadRow empty = HistoryHeadRow.newBuilder()
                     .setFloor(revision)
                     .setEnd(revision)

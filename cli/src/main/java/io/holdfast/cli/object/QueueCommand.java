@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
             QueueCommand.Get.class,
             QueueCommand.Peek.class,
             QueueCommand.Size.class,
-            QueueCommand.Cancel.class
+            QueueCommand.Cancel.class,
+            QueueCommand.Redrive.class
         })
 public final class QueueCommand extends CommandGroup {
     private abstract static class QueueSubcommand extends ObjectSubcommand {
@@ -141,6 +142,33 @@ public final class QueueCommand extends CommandGroup {
                 throw new CommandFailedException("'" + name + "' has no delayed item with the ticket " + ticket);
             }
             return print("", Map.of("name", name));
+        }
+    }
+
+    @Command(
+            name = "redrive",
+            description = "Moves the dead letters of a queue back to it, until it is full. Prints their number.")
+    static final class Redrive extends QueueSubcommand {
+        @Option(names = "--max", paramLabel = "N", description = "Moves at most this many items. Default: all.")
+        private long max = Long.MAX_VALUE;
+
+        @Override
+        int run(HoldfastClient client) {
+            if (max < 1) {
+                throw usage("--max is " + max + "; use at least 1");
+            }
+            SharedQueue<Object> queue = open(client, client.inspect(name));
+            if (queue.options().deadLetter() == 0) {
+                throw new CommandFailedException(
+                        "'" + name + "' has no dead-letter queue; name the queue that the dead letters came from");
+            }
+            long moved = queue.redrive(max);
+            if (moved < max
+                    && queue.options().maxsize() > 0
+                    && queue.inspect().size() >= queue.options().maxsize()) {
+                warn("'" + name + "' is full, so dead letters may be left");
+            }
+            return print(Long.toString(moved), Map.<String, Object>of("name", name, "moved", moved));
         }
     }
 

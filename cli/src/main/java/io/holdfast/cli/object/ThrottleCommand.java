@@ -31,6 +31,11 @@ public final class ThrottleCommand extends ObjectSubcommand {
     @Option(names = "--burst", paramLabel = "N", description = "The capacity of a bucket. Default: as --rate.")
     private @Nullable Integer burst;
 
+    @Option(
+            names = "--set",
+            description = "Sets --rate, --per and --burst for all users and keys of the limiter, and takes no permit.")
+    private boolean sets;
+
     @Option(names = "--bucket", paramLabel = "KEY", description = "Uses the bucket of this key.")
     private String key = "";
 
@@ -47,19 +52,37 @@ public final class ThrottleCommand extends ObjectSubcommand {
     int run(HoldfastClient client) throws InterruptedException {
         requireBytes("--bucket", key, 0, Limits.LIMITER_KEY_BYTES);
         Optional<ObjectInfo> found = find(client);
+        if (sets) {
+            return set(client, found);
+        }
         Rate rate = perPeriod != null
                 ? requested(perPeriod)
                 : existing(found.orElseThrow(() -> usage("no object has the name '" + name + "'; --rate creates it")));
-        if (permits < 1 || permits > rate.burst()) {
-            throw usage("--permits is " + permits + "; use 1 to the burst, which is " + rate.burst());
+        Rate current = found.orElse(null) instanceof RateLimiterInfo info ? info.rate() : rate;
+        if (permits < 1 || permits > current.burst()) {
+            throw usage("--permits is " + permits + "; use 1 to the burst, which is " + current.burst());
         }
         SharedRateLimiter limiter = client.rateLimiter(name, rate);
         if (found.isEmpty()) {
             reportCreated("rate limiter");
+        } else if (!current.equals(rate)) {
+            warn("--rate has no effect, because the rate of '" + name + "' was changed; --set changes it again");
         }
         return limiter.forKey(key).tryAcquire(permits, timeout)
                 ? print("ok", Map.<String, Object>of("name", name, "permits", permits))
                 : timedOut("the permits of '" + name + "' are not usable in time");
+    }
+
+    private int set(HoldfastClient client, Optional<ObjectInfo> found) {
+        if (perPeriod == null || !key.isEmpty() || permits != 1 || !timeout.equals(FOREVER)) {
+            throw usage("--set needs --rate, and excludes --bucket, --permits and --timeout");
+        }
+        Rate rate = requested(perPeriod);
+        client.rateLimiter(name, found.map(this::rateOf).orElse(rate)).setRate(rate);
+        if (found.isEmpty()) {
+            reportCreated("rate limiter");
+        }
+        return print("ok", Map.of("name", name));
     }
 
     private Rate requested(int count) {
@@ -77,6 +100,10 @@ public final class ThrottleCommand extends ObjectSubcommand {
         if (period != null || burst != null) {
             throw usage("--per and --burst need --rate");
         }
+        return rateOf(found);
+    }
+
+    private Rate rateOf(ObjectInfo found) {
         if (!(found instanceof RateLimiterInfo limiter)) {
             throw wrongKind(found, "a rate limiter");
         }

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -289,7 +290,28 @@ class ObjectCommandsTest {
                 throttle calls --bucket other --permits 3              | 0 ok
                 throttle calls --burst 9                               | 2
                 throttle calls --rate 9                                | 1
+                throttle calls --set                                   | 2
+                throttle calls --set --rate 9 --bucket other           | 2
+                throttle calls --set --rate 900                        | 0 ok
+                throttle calls --rate 1 --permits 9 --timeout 1m       | 0
                 """);
+    }
+
+    @Test
+    void redrive_movesDeadLettersBack() throws Exception {
+        var queue = client.queue("r/jobs", String.class, QueueOptions.DEFAULT.maxDeliveries(1, client.queue("r/dead")));
+        queue.put("first");
+        queue.receive().nack();
+        client.queue("r/dead").putAll(Collections.nCopies(600, "more"));
+
+        play("""
+                queue redrive r/dead         | 1 holdfast: 'r/dead' has no dead-letter queue
+                queue redrive r/jobs --max 0 | 2
+                queue redrive r/jobs --max 2 | 0 2
+                queue redrive r/jobs         | 0 599
+                queue size r/dead            | 0 0
+                """);
+        assertThat(queue.receive().value()).isEqualTo("first");
     }
 
     @Test

@@ -358,6 +358,24 @@ public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardabl
     CompletableFuture<@Nullable Void> clearAsync();
 
     /**
+     * Moves this queue's dead letters back to its end, in their order, as new items without deliveries. It stops when
+     * the queue is full, and leaves letters that arrive meanwhile. It blocks for several commands; after a failure,
+     * each item is in exactly one of the queues. It needs the right to write both, and cluster version 9.
+     *
+     * @param max the maximum number of items; at least 1
+     * @return the number of items that have moved
+     * @throws IllegalArgumentException if {@code max} is out of range, or if the queue has no dead-letter queue
+     */
+    default long redrive(long max) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot move dead letters.");
+    }
+
+    /** Moves dead letters like {@link #redrive}, on the client's callback executor. */
+    default CompletableFuture<Long> redriveAsync(long max) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot move dead letters.");
+    }
+
+    /**
      * Shuts the queue down. It accepts no more items, and callers that wait to put items are refused. Remaining items,
      * and items that return to the queue, can still be taken. Does nothing if the queue was already shut down.
      */

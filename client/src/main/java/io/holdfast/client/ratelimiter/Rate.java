@@ -4,8 +4,8 @@ package io.holdfast.client.ratelimiter;
 import java.time.Duration;
 
 /**
- * Parameters of a {@link SharedRateLimiter}. They are fixed when the limiter is created. If a client opens the limiter
- * with other parameters, it gets an {@link io.holdfast.client.errors.ObjectMismatchException}.
+ * Parameters of a {@link SharedRateLimiter}. If a client opens the limiter with other parameters, it gets an {@link
+ * io.holdfast.client.errors.ObjectMismatchException}, unless {@link SharedRateLimiter#setRate} was called before.
  *
  * <p>The period, and the time in which an empty bucket becomes full, can have at most 365 days.
  *

@@ -81,6 +81,25 @@ public interface SharedRateLimiter extends SharedObject, Guardable<SharedRateLim
     /** Takes permits like {@link #reserve}, without blocking. */
     CompletableFuture<Reservation> reserveAsync(int permits, Duration maxDelay);
 
+    /**
+     * Changes the rate for all keys and clients. Blocks until the cluster has answered. It needs the right {@code
+     * manage}, and cluster version 9.
+     *
+     * <p>A bucket keeps its permits, at most the new burst, and is refilled at the new rate from now on. A larger burst
+     * adds the difference to each bucket. Calls that wait keep their delays, and their permits count against the new
+     * rate. Afterwards, clients can open the limiter with any rate, which changes nothing.
+     *
+     * @throws IllegalArgumentException if the rate exceeds a limit that {@link Rate} names
+     */
+    default void setRate(Rate rate) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot change its rate.");
+    }
+
+    /** Changes the rate like {@link #setRate}, without blocking. */
+    default CompletableFuture<@Nullable Void> setRateAsync(Rate rate) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot change its rate.");
+    }
+
     @Override
     RateLimiterInfo inspect();
 

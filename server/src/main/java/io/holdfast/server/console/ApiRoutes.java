@@ -115,6 +115,7 @@ final class ApiRoutes {
                 Map.entry("set-entry", new Route("POST", false, contents::set)),
                 Map.entry("remove-entry", new Route("POST", false, contents::remove)),
                 Map.entry("purge", new Route("POST", false, contents::purge)),
+                Map.entry("redrive", new Route("POST", false, contents::redrive)),
                 Map.entry("problems", new Route("GET", false, problems::problems)),
                 Map.entry("queue", new Route("GET", false, problems::queue)),
                 Map.entry("usage", new Route("GET", false, problems::usage)),

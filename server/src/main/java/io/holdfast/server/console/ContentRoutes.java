@@ -13,9 +13,11 @@ import io.holdfast.server.admin.NodeOperations;
 import io.holdfast.statemachine.ContainerEntries;
 import io.holdfast.statemachine.ContainerEntries.Entry;
 import io.holdfast.statemachine.EntryCommands;
+import io.holdfast.statemachine.Redrive;
 import io.holdfast.statemachine.values.ValueRules;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,6 +25,9 @@ import java.util.function.Supplier;
 record ContentRoutes(NodeOperations operations) {
     /** Maximum characters of a key or value, and bytes of a key that can be changed. Both fit into one form. */
     private static final int SHOWN = 4_096;
+
+    /** Time after which a redrive sends no further command, because it occupies a thread for actions. */
+    private static final long REDRIVE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     ContentPage contents(ApiCall call) throws IOException {
         return call.read(operations.raft(), state -> {
@@ -90,6 +95,16 @@ record ContentRoutes(NodeOperations operations) {
 
     Reply purge(ApiCall call) throws IOException {
         return run(call, call.read(operations.leader(), state -> state.purge(call.id("id"))));
+    }
+
+    Reply redrive(ApiCall call) throws IOException {
+        Redrive redrive = call.read(operations.leader(), state -> new Redrive(state, call.id("id")));
+        long start = System.nanoTime();
+        Reply total;
+        do {
+            total = redrive.add(run(call, redrive.next()));
+        } while (!redrive.isFinished() && System.nanoTime() - start < REDRIVE_NANOS);
+        return total;
     }
 
     /** Returns the entry that the request names, if it still has the value that the user has seen. */

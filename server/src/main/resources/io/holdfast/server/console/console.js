@@ -113,8 +113,11 @@ function navigate() {
 
 postActionsWith(async (label, path, form) => {
   byId('notice').textContent = '';
-  const failure = await api(path, null, form).then(() => null, error => error);
-  const outcome = !failure ? `${label}: done.` : failure.status ? `${label} failed: ${failure.message}`
+  const {reply, failure} = await api(path, null, form).then(reply => ({reply}), failure => ({failure}));
+  const redriven = reply?.queue?.redriven;
+  const done = !redriven ? 'done.'
+    : `${redriven.moved} moved.${redriven.next ? ' More may be left: repeat it, or run holdfast queue redrive.' : ''}`;
+  const outcome = !failure ? `${label}: ${done}` : failure.status ? `${label} failed: ${failure.message}`
     : `${label}: the node does not respond, so the outcome is unknown.`;
   byId('notice').className = failure ? 'alert bad' : 'alert good';
   byId('notice').textContent = outcome;

@@ -12,6 +12,7 @@ import {badge, code, pager, refusal} from './widgets.js';
  */
 const KEYS = {
   dict: 'Key', namespace: 'Attribute', list: 'Index', array: 'Index', queue: 'Item', set: '', value: '', election: '',
+  rate_limiter: 'Key',
 };
 
 /**
@@ -35,7 +36,7 @@ export const valueOf = entry => [
 
 /** @type {(object: v1.Inspection, entry: v1.ContentEntry) => string} */
 const remarksOf = (object, entry) => [
-  entry.left_nanos && `${object.queue ? 'due' : 'expires'} in ${duration(entry.left_nanos)}`,
+  entry.left_nanos && `${object.queue ? 'due' : object.rate_limiter ? 'full' : 'expires'} in ${duration(entry.left_nanos)}`,
   entry.session !== '0' && `ends with session ${entry.session}`,
   entry.deliveries && `deliveries: ${count(entry.deliveries)}`,
 ].filter(Boolean).join(', ');
@@ -61,14 +62,15 @@ function entriesOf({cluster, parameters, object, rights}, {entries, next}) {
   /** @type {[unknown, string, (entry: v1.ContentEntry) => View][]} */
   const columns = [
     [keyName, keyName, entry => code(entry.key)],
-    [true, 'Value', valueOf],
+    [true, object.rate_limiter ? 'Permits' : 'Value', valueOf],
     [entries.some(entry => remarksOf(object, entry)), 'Remarks', entry => remarksOf(object, entry)],
-    [rights.write && leads(cluster), '', entry => actionsOf(object, entry)],
+    [rights.write && leads(cluster) && !object.rate_limiter, '', entry => actionsOf(object, entry)],
   ];
   const shown = columns.filter(([isShown]) => isShown);
   return [
     table(shown.map(([, name]) => name), entries.map(entry => shown.map(([, , cell]) => cell(entry))),
-      parameters.get('find') ? 'There is no such entry.' : 'There is no entry.'),
+      object.rate_limiter ? 'No such key is stored. A key that is not stored has a full bucket.'
+        : parameters.get('find') ? 'There is no such entry.' : 'There is no entry.'),
     pager(parameters, next),
   ];
 }
@@ -80,12 +82,14 @@ export async function contentsOf(context) {
     return null;
   }
   const {after = '', delayed, find} = Object.fromEntries(parameters);
-  const query = {id: object.object, after, ...delayed && {delayed}, ...find && {key: asJson(find)}};
+  const key = object.rate_limiter ? JSON.stringify(find) : asJson(find);
+  const query = {id: object.object, after, ...delayed && {delayed}, ...find && {key}};
   const field = object.queue ? choice('Items', 'delayed', parameters, {'': 'ready', yes: 'delayed'})
     : !object.value && !object.election && search(`${KEYS[kindOf(object)] || 'Value'} to find`, 'find', parameters);
   return html('section', {key: 'contents'},
-    html('div', {class: 'bar'}, heading(object.queue ? 'Peek' : 'Contents'),
-      rights.read && rights.write && !object.election && onLeader(cluster, addition(object), 'Edit')),
+    html('div', {class: 'bar'}, heading(object.queue ? 'Peek' : object.rate_limiter ? 'Keys' : 'Contents'),
+      rights.read && rights.write && !object.election && !object.rate_limiter
+        && onLeader(cluster, addition(object), 'Edit')),
     field && filter(parameters, field),
     await api('contents', query).then(page => entriesOf(context, page), refusal));
 }

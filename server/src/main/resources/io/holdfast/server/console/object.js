@@ -57,6 +57,19 @@ async function queueOf({api, object}, queue) {
     ]));
 }
 
+/** @param {v1.Inspection} object */
+function limiterOf({parameters, rate_limiter: state}) {
+  const rate = parameters?.rate_limiter;
+  if (!rate || !state) {
+    return null;
+  }
+  const nanos = Number(rate.period_nanos);
+  const [unit, size] = Object.entries({d: 864e11, h: 36e11, min: 6e10, s: 1e9, ms: 1e6})
+    .find(([, each]) => nanos % each === 0) ?? ['ns', 1];
+  return tiles([['Rate', `${count(rate.permits)} in ${count(nanos / size)} ${unit}`], ['Burst', count(rate.burst)],
+    ['Stored keys', count(state.keys)]]);
+}
+
 /** @param {ObjectContext} context */
 async function keysOf(context) {
   const {api, cluster, parameters, object} = context;
@@ -104,8 +117,11 @@ export async function objectPage(page) {
   return [
     breadcrumbs(object.name),
     html('div', {class: 'bar'}, title([name, ' ', kindBadge(object)]),
-      queue && rights.write && onLeader(cluster, action('Purge', 'purge', {id},
-        `Remove all ready and delayed items of ${name}? This cannot be undone. Delivered items stay.`))),
+      queue && rights.write && onLeader(cluster, html('div', {class: 'row'},
+        object.parameters?.queue?.dead_letter !== '0' && action('Redrive', 'redrive', {id},
+          `Move the dead letters of ${name} back to it, until it is full?`),
+        action('Purge', 'purge', {id},
+          `Remove all ready and delayed items of ${name}? This cannot be undone. Delivered items stay.`)))),
     facts([
       ['State', queue ? queue.state.toLowerCase() : summary],
       key ? ['Table', objectLink(object)] : ['Id', id],
@@ -115,6 +131,7 @@ export async function objectPage(page) {
     ].filter(Boolean)),
     await Promise.all([
       queue && queueOf(context, queue),
+      limiterOf(object),
       object.lock_table && !key ? keysOf(context) : partiesOf(context, key ? keyed?.state : stateOf(object)),
       contentsOf(context)]),
   ];

@@ -55,16 +55,15 @@ final class Bases {
 
     /** Returns whether the users still have all these grants. */
     boolean hold(List<Basis> bases) {
-        return bases.isEmpty()
-                || (checked < CHECKED
-                        && grants(bases).stream()
-                                .allMatch(rights.known()::holds));
+        return bases.isEmpty() || (checked < CHECKED && grants(bases).stream().allMatch(rights.known()::holds));
     }
 
     /** Returns whether this check has evaluated so many bases that no further list holds. */
-boolean isUsedUp() { return checked >= CHECKED; }
+    boolean isUsedUp() {
+        return checked >= CHECKED;
+    }
 
-/** Returns the grants among the bases, and those of the origins that they name. */
+    /** Returns the grants among the bases, and those of the origins that they name. */
     List<Basis> grants(List<Basis> bases) {
         List<Basis> all = new ArrayList<>(bases);
         Set<Long> seen = new TreeSet<>();

@@ -1,102 +1,123 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.access;
 
-import io.holdfast.statemachine.rows.Basis;
 import io.holdfast.protocol.v1.Grant;
+import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.rows.Basis;
 import io.holdfast.statemachine.rows.HandleRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.holdfast.protocol.v1.Right;
-import java.util.stream.Stream;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Results of the checks for one caller, so that each runs once however many references need it. They are valid for one
  * policy, and for one item of the log: an item keeps a right that it has had, even if it deletes the container.
  */
 public final class KnownRights {
-/** Grants that a search of the policy compares for one unit of work. */
-private static final int GRANTS_PER_UNIT = 32;
+    /** Grants that a search of the policy compares for one unit of work. */
+    private static final int GRANTS_PER_UNIT = 32;
 
-private final Policy policy;
-private final boolean keeps;
-private final Map<Call.Use, Proof> proofs = new LinkedHashMap<>();
-/** Number of objects that a search from the object has read in vain. */
-private final Map<Call.Use, Integer> failures = new LinkedHashMap<>();
+    private final Policy policy;
+    private final boolean keeps;
+    private final Map<Call.Use, Proof> proofs = new LinkedHashMap<>();
+    /** Number of objects that a search from the object has read in vain. */
+    private final Map<Call.Use, Integer> failures = new LinkedHashMap<>();
 
-private final Map<Question, Boolean> allowed = new LinkedHashMap<>();
-private final Map<Question, Grant> narrowest = new LinkedHashMap<>();
-private final Map<Basis, Boolean> holding = new LinkedHashMap<>();
-private long grantsCompared;
+    private final Map<Question, Boolean> allowed = new LinkedHashMap<>();
+    private final Map<Question, Grant> narrowest = new LinkedHashMap<>();
+    private final Map<Basis, Boolean> holding = new LinkedHashMap<>();
+    private long grantsCompared;
 
-private record Question(long user, Right right, String name) {}
+    private record Question(long user, Right right, String name) {}
 
-/**
- * Reason for a right to an object.
- *
- * @param source the object that gives the right
- * @param name the name of the source
- * @param handle the handle to the source; null if a grant for its name gives the right
- * @param shares the bases on which the right passes from the source to the object
- * @param length the number of objects on that path, with both ends
- */
-record Proof(long source, String name, @Nullable HandleRow handle, List<Basis> shares, int length) {}
+    /**
+     * Reason for a right to an object.
+     *
+     * @param source the object that gives the right
+     * @param name the name of the source
+     * @param handle the handle to the source; null if a grant for its name gives the right
+     * @param shares the bases on which the right passes from the source to the object
+     * @param length the number of objects on that path, with both ends
+     */
+    record Proof(long source, String name, @Nullable HandleRow handle, List<Basis> shares, int length) {}
 
-/** @param keeps false to repeat each check, for a view that changes or for an earlier cluster version */
-public KnownRights(Policy policy, boolean keeps) {
-this.policy = policy;
-this.keeps = keeps;
-}
+    /** @param keeps false to repeat each check, for a view that changes or for an earlier cluster version */
+    public KnownRights(Policy policy, boolean keeps) {
+        this.policy = policy;
+        this.keeps = keeps;
+    }
 
-/** Returns the units of work for the searches of the policy. The view counts the rows. */
-public long work() { return grantsCompared / GRANTS_PER_UNIT; }
+    /** Returns the units of work for the searches of the policy. The view counts the rows. */
+    public long work() {
+        return grantsCompared / GRANTS_PER_UNIT;
+    }
 
-/** Forgets the missing rights, because a step of a transaction may have given the session a handle. */
-public void forgetFailures() { failures.clear(); }
+    /** Forgets the missing rights, because a step of a transaction may have given the session a handle. */
+    public void forgetFailures() {
+        failures.clear();
+    }
 
-boolean allows(long user, Right right, String name) {
-return once(allowed, new Question(user, right, name), user, () -> policy.allows(user, right, name));
-}
+    boolean allows(long user, Right right, String name) {
+        return once(allowed, new Question(user, right, name), user, () -> policy.allows(user, right, name));
+    }
 
-/** Returns the narrowest grant for a right that the user has. */
-Grant grantFor(long user, Right right, String name) {
-return once(narrowest, new Question(user, right, name), user, () -> Objects.requireNonNull(policy.grantFor(user, right, name)));
-}
+    /** Returns the narrowest grant for a right that the user has. */
+    Grant grantFor(long user, Right right, String name) {
+        return once(
+                narrowest,
+                new Question(user, right, name),
+                user,
+                () -> Objects.requireNonNull(policy.grantFor(user, right, name)));
+    }
 
-boolean holds(Basis basis) {
-return once(holding, basis, basis.getUser(), () -> policy.has(basis.getUser(), basis.getGrant()));
-}
+    boolean holds(Basis basis) {
+        return once(holding, basis, basis.getUser(), () -> policy.has(basis.getUser(), basis.getGrant()));
+    }
 
-private <K, V> V once(Map<K, V> results, K key, long user, Supplier<V> search) {
-if (!keeps) { return search.get(); }
-return results.computeIfAbsent(key, absent -> {
-grantsCompared += policy.grantCount(user);
-return search.get();
-});
-}
+    private <K, V> V once(Map<K, V> results, K key, long user, Supplier<V> search) {
+        if (!keeps) {
+            return search.get();
+        }
+        return results.computeIfAbsent(key, absent -> {
+            grantsCompared += policy.grantCount(user);
+            return search.get();
+        });
+    }
 
-@Nullable Proof proof(Right right, long object) { return proofs.get(new Call.Use(object, right)); }
+    @Nullable
+    Proof proof(Right right, long object) {
+        return proofs.get(new Call.Use(object, right));
+    }
 
-void addProof(Right right, long object, Proof proof) {
-if (keeps) { proofs.put(new Call.Use(object, right), proof); }
-}
+    void addProof(Right right, long object, Proof proof) {
+        if (keeps) {
+            proofs.put(new Call.Use(object, right), proof);
+        }
+    }
 
-/** Returns the proof for an object whose container passes a right on these bases. */
-Proof extend(Proof ofContainer, List<Basis> bases) {
-List<Basis> shares = ofContainer.shares();
-if (!bases.isEmpty()) {
-Stream<Basis> all = Stream.concat(shares.stream(), bases.stream());
-shares = (keeps ? all.distinct() : all).toList();
-}
-return new Proof(ofContainer.source(), ofContainer.name(), ofContainer.handle(), shares, ofContainer.length() + 1);
-}
+    /** Returns the proof for an object whose container passes a right on these bases. */
+    Proof extend(Proof ofContainer, List<Basis> bases) {
+        List<Basis> shares = ofContainer.shares();
+        if (!bases.isEmpty()) {
+            Stream<Basis> all = Stream.concat(shares.stream(), bases.stream());
+            shares = (keeps ? all.distinct() : all).toList();
+        }
+        return new Proof(
+                ofContainer.source(), ofContainer.name(), ofContainer.handle(), shares, ofContainer.length() + 1);
+    }
 
-/** Returns the number of objects within which a search from this one is known to fail; 0 if none has failed. */
-int failsWithin(Right right, long object) { return failures.getOrDefault(new Call.Use(object, right), 0); }
+    /** Returns the number of objects within which a search from this one is known to fail; 0 if none has failed. */
+    int failsWithin(Right right, long object) {
+        return failures.getOrDefault(new Call.Use(object, right), 0);
+    }
 
-void addFailure(Right right, long object, int within) {
-if (keeps) { failures.merge(new Call.Use(object, right), within, Math::max); }
-}
+    void addFailure(Right right, long object, int within) {
+        if (keeps) {
+            failures.merge(new Call.Use(object, right), within, Math::max);
+        }
+    }
 }

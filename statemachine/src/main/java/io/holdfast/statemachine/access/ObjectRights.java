@@ -35,9 +35,11 @@ public record ObjectRights(Policy policy, View view, Caller caller, KnownRights 
     private static final int CONTAINERS = 16;
 
     /** Creates rights that keep no results. */
-public ObjectRights(Policy policy, View view, Caller caller) { this(policy, view, caller, new KnownRights(policy, false)); }
+    public ObjectRights(Policy policy, View view, Caller caller) {
+        this(policy, view, caller, new KnownRights(policy, false));
+    }
 
-/** Returns the name that decides the rights to an object; empty if it never had one. */
+    /** Returns the name that decides the rights to an object; empty if it never had one. */
     public static String nameOf(ObjectRow row) {
         return row.getName().isEmpty() ? row.getFormerName() : row.getName();
     }

@@ -174,12 +174,14 @@ public final class Policy {
     }
 
     int grantCount(long user) {
-int count = 0;
-for (List<Grant> grants : grantsByRole(user)) { count += grants.size(); }
-return count;
-}
+        int count = 0;
+        for (List<Grant> grants : grantsByRole(user)) {
+            count += grants.size();
+        }
+        return count;
+    }
 
-/** Returns all grants of the user. */
+    /** Returns all grants of the user. */
     List<Grant> grants(long user) {
         return grantsByRole(user).stream().flatMap(List::stream).toList();
     }

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.access;
 
-import java.util.Map;
-import java.util.TreeMap;
-import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.Right;
+import io.holdfast.statemachine.access.KnownRights.Proof;
 import io.holdfast.statemachine.rows.Basis;
 import io.holdfast.statemachine.rows.HandleRow;
 import io.holdfast.statemachine.rows.ObjectRow;
-import io.holdfast.statemachine.access.KnownRights.Proof;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +29,10 @@ final class RightsSearch {
     private final Bases bases;
     private final Deque<Step> open = new ArrayDeque<>();
     private final Set<Long> seen = new TreeSet<>();
-/** Objects to which the whole rest of the search was reduced, with the number of reads that were left then. */
-private final Map<Long, Integer> bottlenecks = new TreeMap<>();
-/** True if a limit has kept the search from some containers. */
-private boolean isCut;
+    /** Objects to which the whole rest of the search was reduced, with the number of reads that were left then. */
+    private final Map<Long, Integer> bottlenecks = new TreeMap<>();
+    /** True if a limit has kept the search from some containers. */
+    private boolean isCut;
 
     /**
      * Object that the search has reached.
@@ -43,8 +41,6 @@ private boolean isCut;
      */
     private record Step(
             long object, List<Basis> bases, @Nullable Step before, int depth) {}
-
-    
 
     RightsSearch(ObjectRights rights, Right right, long object) {
         this.rights = rights;
@@ -80,44 +76,52 @@ private boolean isCut;
     }
 
     private @Nullable Proof find() {
-long start = open.element().object();
-int read = 0;
+        long start = open.element().object();
+        int read = 0;
         while (read < SEARCHED && !open.isEmpty()) {
             Step step = open.remove();
             // A share is checked only now, because a home mostly gives the right before.
             if (step.bases().isEmpty() || (bases.hold(step.bases()) && seen.add(step.object()))) {
                 Proof found = recallOrVisit(step, SEARCHED - read++);
-if (found != null) { return followBack(step, found); }
-}
-}
-if (bases.isUsedUp()) {
-rights.known().addFailure(right, start, SEARCHED);
-} else if (isCut || !open.isEmpty()) {
-bottlenecks.forEach((object, left) -> rights.known().addFailure(right, object, left));
-} else {
-seen.forEach(object -> rights.known().addFailure(right, object, Integer.MAX_VALUE));
-}
-return null;
-}
+                if (found != null) {
+                    return followBack(step, found);
+                }
+            }
+        }
+        if (bases.isUsedUp()) {
+            rights.known().addFailure(right, start, SEARCHED);
+        } else if (isCut || !open.isEmpty()) {
+            bottlenecks.forEach((object, left) -> rights.known().addFailure(right, object, left));
+        } else {
+            seen.forEach(object -> rights.known().addFailure(right, object, Integer.MAX_VALUE));
+        }
+        return null;
+    }
 
-/** Notes the proofs of all objects from a step back to the first one, and returns that of the first one. */
-private Proof followBack(Step step, Proof proof) {
-rights.known().addProof(right, step.object(), proof);
-Step before = step.before();
-return before == null ? proof : followBack(before, rights.known().extend(proof, step.bases()));
-}
+    /** Notes the proofs of all objects from a step back to the first one, and returns that of the first one. */
+    private Proof followBack(Step step, Proof proof) {
+        rights.known().addProof(right, step.object(), proof);
+        Step before = step.before();
+        return before == null ? proof : followBack(before, rights.known().extend(proof, step.bases()));
+    }
 
-private @Nullable Proof recallOrVisit(Step step, int readsLeft) {
-Proof known = rights.known().proof(right, step.object());
-if (known != null && step.depth() + known.length() <= SEARCHED) { return known; }
-if (open.isEmpty() && !isCut) { bottlenecks.put(step.object(), readsLeft); }
-int failsWithin = rights.known().failsWithin(right, step.object());
-if (failsWithin < readsLeft) { return visit(step); }
-isCut |= failsWithin != Integer.MAX_VALUE;
-return null;
-}
+    private @Nullable Proof recallOrVisit(Step step, int readsLeft) {
+        Proof known = rights.known().proof(right, step.object());
+        if (known != null && step.depth() + known.length() <= SEARCHED) {
+            return known;
+        }
+        if (open.isEmpty() && !isCut) {
+            bottlenecks.put(step.object(), readsLeft);
+        }
+        int failsWithin = rights.known().failsWithin(right, step.object());
+        if (failsWithin < readsLeft) {
+            return visit(step);
+        }
+        isCut |= failsWithin != Integer.MAX_VALUE;
+        return null;
+    }
 
-private @Nullable Proof visit(Step step) {
+    private @Nullable Proof visit(Step step) {
         ObjectRow row = rights.row(step.object());
         if (row == null) {
             return null;

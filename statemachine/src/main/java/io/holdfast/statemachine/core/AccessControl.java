@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
-import io.holdfast.statemachine.access.KnownRights;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -19,6 +16,7 @@ import io.holdfast.statemachine.access.CommandCheck;
 import io.holdfast.statemachine.access.CommandSharer;
 import io.holdfast.statemachine.access.DeadLetterSharer;
 import io.holdfast.statemachine.access.InvalidChangeException;
+import io.holdfast.statemachine.access.KnownRights;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.access.RulesEditor;
@@ -33,7 +31,9 @@ import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -60,9 +60,9 @@ public final class AccessControl {
     private Sharer sharer = Sharer.UNCONDITIONAL;
 
     /** Rights that were checked since the last {@link #settle}. The budget of an entry bounds their number. */
-private final Map<Caller, ObjectRights> checked = new LinkedHashMap<>();
+    private final Map<Caller, ObjectRights> checked = new LinkedHashMap<>();
 
-AccessControl(ApplyContext context) {
+    AccessControl(ApplyContext context) {
         this.context = context;
     }
 
@@ -103,28 +103,29 @@ AccessControl(ApplyContext context) {
     @Nullable
     CommandOutcome beginStep(Command step, Call<?, ?> call) {
         checked.values().forEach(rights -> rights.known().forgetFailures());
-return begin(Objects.requireNonNull(caller), step, call);
+        return begin(Objects.requireNonNull(caller), step, call);
     }
 
     void end() {
-settle();
+        settle();
         caller = null;
         container = 0;
         sharer = Sharer.UNCONDITIONAL;
     }
 
     /**
- * Counts the work of the checks so far, and forgets their results. The work of a command counts after it, so that
- * the number of a user's grants cannot make a transaction exceed its limit.
- */
-void settle() {
-if (!checked.isEmpty()) {
-checked.values().forEach(rights -> context.rows().spend(rights.known().work()));
-checked.clear();
-}
-}
+     * Counts the work of the checks so far, and forgets their results. The work of a command counts after it, so that
+     * the number of a user's grants cannot make a transaction exceed its limit.
+     */
+    void settle() {
+        if (!checked.isEmpty()) {
+            checked.values()
+                    .forEach(rights -> context.rows().spend(rights.known().work()));
+            checked.clear();
+        }
+    }
 
-private boolean recordsBases() {
+    private boolean recordsBases() {
         return policy.isEnabled() && context.version() >= ClusterVersions.REVOCABLE_SHARES;
     }
 
@@ -198,8 +199,11 @@ private boolean recordsBases() {
     }
 
     private ObjectRights rights(Caller from) {
-        if (!policy.isEnabled() || context.version() < ClusterVersions.SINGLE_CHECKS) { return new ObjectRights(policy, context.rows(), from); }
-return checked.computeIfAbsent(from, absent -> new ObjectRights(policy, context.rows(), from, new KnownRights(policy, true)));
+        if (!policy.isEnabled() || context.version() < ClusterVersions.SINGLE_CHECKS) {
+            return new ObjectRights(policy, context.rows(), from);
+        }
+        return checked.computeIfAbsent(
+                from, absent -> new ObjectRights(policy, context.rows(), from, new KnownRights(policy, true)));
     }
 
     // Changes.
@@ -221,7 +225,7 @@ return checked.computeIfAbsent(from, absent -> new ObjectRights(policy, context.
             revoking = true;
         }
         settle();
-policy = next; // must be last: a rollback of the rows does not restore it
+        policy = next; // must be last: a rollback of the rows does not restore it
         return CommandOutcome.acknowledged();
     }
 
@@ -283,7 +287,7 @@ policy = next; // must be last: a rollback of the rows does not restore it
             for (View.Row<ParkedRow> row : rows) {
                 context.attempt("check the right of the wait " + row.key(), () -> endIfDenied(row.key()));
                 settle();
-next = row.key().next();
+                next = row.key().next();
                 if (!context.mayContinue()) {
                     return next;
                 }

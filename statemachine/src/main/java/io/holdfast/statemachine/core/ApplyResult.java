@@ -25,7 +25,7 @@ public final class ApplyResult {
     private final List<String> limitsReached = new ArrayList<>();
     private final List<Batch> batches = new ArrayList<>();
     private final List<Long> accounts = new ArrayList<>();
-private final List<WatchEvent> openEvents = new ArrayList<>();
+    private final List<WatchEvent> openEvents = new ArrayList<>();
     private final long index;
     private boolean revoking;
     private int marks;
@@ -195,10 +195,12 @@ private final List<WatchEvent> openEvents = new ArrayList<>();
     }
 
     /** Returns the account of the history for the batch with that index. */
-long accountOf(int batch) { return accounts.get(batch); }
+    long accountOf(int batch) {
+        return accounts.get(batch);
+    }
 
-void addBatch(Batch batch, long account) {
-accounts.add(account);
+    void addBatch(Batch batch, long account) {
+        accounts.add(account);
         batches.add(batch);
     }
 

@@ -145,7 +145,7 @@ final class DeferredWork {
                 drop(pending.table, key); // otherwise every entry would meet the fault again
             }
             context.access().settle();
-context.usage().settle(); // the next part may depend on a quota
+            context.usage().settle(); // the next part may depend on a quota
             context.events().seal();
             turns += i == 0 || share >= WorkBudget.LEAST_SHARE ? 1 : 0;
         }

@@ -163,7 +163,7 @@ public final class EntryApplier {
         backlog.apply(entry, listener);
         removeUnreachable();
         context.access().settle();
-rows.spend(migrationWork);
+        rows.spend(migrationWork);
         context.usage().settle();
         ApplyResult result = context.commit();
         result.setRevoking(context.access().isRevoking());
@@ -227,7 +227,7 @@ rows.spend(migrationWork);
             case ITEM_NOT_SET -> throw LogEntryParser.unknownItem(context.index());
         }
         context.access().settle();
-context.feeds().settle();
+        context.feeds().settle();
         context.events().seal();
     }
 
@@ -301,7 +301,7 @@ context.feeds().settle();
     private CommandOutcome run(Caller caller, Command command) {
         try {
             context.access().settle(); // acknowledgements and earlier tasks may have changed the handles
-Call<ApplyContext, CommandOutcome> call = context.kinds().describe(command);
+            Call<ApplyContext, CommandOutcome> call = context.kinds().describe(command);
             CommandOutcome denied = context.access().begin(caller, command, call);
             if (denied != null) {
                 return denied;

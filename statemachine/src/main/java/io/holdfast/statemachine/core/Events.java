@@ -2,7 +2,6 @@
 package io.holdfast.statemachine.core;
 
 import io.holdfast.protocol.ClusterVersions;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.EntryPut;
 import io.holdfast.protocol.v1.EntryRemoved;
@@ -12,6 +11,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.WatchEvent;
 import io.holdfast.statemachine.history.Batch;
 import io.holdfast.statemachine.rows.ObjectRow;
+import io.holdfast.statemachine.store.Tables;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -31,8 +31,8 @@ public final class Events {
     private long sealed;
     /** Work for the events of the current command. It counts afterwards, so that no watcher changes its result. */
     private long unspent;
-/** Account of the history for the events of the current step. */
-private long account;
+    /** Account of the history for the events of the current step. */
+    private long account;
 
     Events(EntryContext context, Feeds feeds) {
         this.context = context;
@@ -70,8 +70,10 @@ private long account;
         if (event.hasChanged() && !open.isEmpty() && open.get(open.size() - 1).equals(event)) {
             return;
         }
-        if (open.isEmpty() && context.version() >= ClusterVersions.FAIR_HISTORY) { account = context.rows().uncounted(() -> accountOf(name)); }
-open.add(event);
+        if (open.isEmpty() && context.version() >= ClusterVersions.FAIR_HISTORY) {
+            account = context.rows().uncounted(() -> accountOf(name));
+        }
+        open.add(event);
         long work = 1L + event.getSerializedSize() / BYTES_PER_UNIT;
         if (context.isInCommand()) {
             unspent += work;
@@ -81,12 +83,16 @@ open.add(event);
     }
 
     /** Returns the user of the current command. Without one, the feed of the name decides. */
-private long accountOf(String name) {
-long user = context.isInCommand() ? context.rows().require(Tables.SESSIONS, Sessions.key(context.session())).getUser() : 0;
-return user > 0 ? user : feeds.accountOf(name);
-}
+    private long accountOf(String name) {
+        long user = context.isInCommand()
+                ? context.rows()
+                        .require(Tables.SESSIONS, Sessions.key(context.session()))
+                        .getUser()
+                : 0;
+        return user > 0 ? user : feeds.accountOf(name);
+    }
 
-/** Reports that the contents of an object have changed, for a kind whose events have no contents. */
+    /** Reports that the contents of an object have changed, for a kind whose events have no contents. */
     public void changed(ObjectId object) {
         record(object, event -> event.setChanged(ObjectChanged.getDefaultInstance()));
     }

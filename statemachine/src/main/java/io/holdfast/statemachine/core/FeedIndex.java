@@ -40,26 +40,32 @@ final class FeedIndex {
     /** Returns whether a feed has the name, or a prefix of it. */
     boolean covers(String name) {
         return names.contains(name) || longestPrefix(name) != null;
-}
+    }
 
-/** Returns the feed of the name, or else that of its longest prefix; null if no feed covers it. */
-@Nullable Feed narrowest(String name) {
-return names.contains(name) ? Feed.newBuilder().setName(name).build() : ofPrefix(name);
-}
+    /** Returns the feed of the name, or else that of its longest prefix; null if no feed covers it. */
+    @Nullable
+    Feed narrowest(String name) {
+        return names.contains(name) ? Feed.newBuilder().setName(name).build() : ofPrefix(name);
+    }
 
-/** Returns the next feed that covers all names of this one; null if there is none. */
-@Nullable Feed wider(Feed feed) {
-String name = feed.getName();
-if (!feed.getPrefix()) { return ofPrefix(name); }
-return name.isEmpty() ? null : ofPrefix(name.substring(0, name.length() - 1));
-}
+    /** Returns the next feed that covers all names of this one; null if there is none. */
+    @Nullable
+    Feed wider(Feed feed) {
+        String name = feed.getName();
+        if (!feed.getPrefix()) {
+            return ofPrefix(name);
+        }
+        return name.isEmpty() ? null : ofPrefix(name.substring(0, name.length() - 1));
+    }
 
-private @Nullable Feed ofPrefix(String name) {
-String prefix = longestPrefix(name);
-return prefix == null ? null : Feed.newBuilder().setName(prefix).setPrefix(true).build();
-}
+    private @Nullable Feed ofPrefix(String name) {
+        String prefix = longestPrefix(name);
+        return prefix == null
+                ? null
+                : Feed.newBuilder().setName(prefix).setPrefix(true).build();
+    }
 
-private @Nullable String longestPrefix(String name) {
+    private @Nullable String longestPrefix(String name) {
         String prefix = prefixes.floor(name);
         while (prefix != null && !name.startsWith(prefix)) {
             prefix = prefixes.floor(Quotas.commonPrefix(name, prefix));
@@ -90,10 +96,10 @@ private @Nullable String longestPrefix(String name) {
         byDeadline.put(row, feed);
         ofUsers.merge(row.getUser(), 1, Integer::sum);
         setStart(feed, row);
-}
+    }
 
-void setStart(Feed feed, FeedRow row) {
-since.put(FeedRules.key(feed), FeedRules.start(row));
+    void setStart(Feed feed, FeedRow row) {
+        since.put(FeedRules.key(feed), FeedRules.start(row));
         published = null;
     }
 

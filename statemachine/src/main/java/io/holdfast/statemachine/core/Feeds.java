@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
-import java.util.Comparator;
-import java.util.LinkedHashSet;
-import java.util.Objects;
-import java.util.Set;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Feed;
@@ -19,8 +15,12 @@ import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, renews and ends feeds: the names and prefixes whose events the history keeps. */
@@ -59,29 +59,32 @@ public final class Feeds {
     }
 
     /** Returns the user that created the narrowest feed of a covered name; without a user, the feed is the account. */
-long accountOf(String name) {
-FeedRow row = context.rows().require(Tables.FEEDS, FeedRules.key(Objects.requireNonNull(index.narrowest(name))));
-return row.getUser() > 0 ? row.getUser() : row.getSince();
-}
+    long accountOf(String name) {
+        FeedRow row =
+                context.rows().require(Tables.FEEDS, FeedRules.key(Objects.requireNonNull(index.narrowest(name))));
+        return row.getUser() > 0 ? row.getUser() : row.getSince();
+    }
 
-/** Notes that the history has dropped events of these names, up to these revisions. No rollback may follow. */
-void raiseFloors(Map<String, Long> dropped) {
-List<Map.Entry<String, Long>> latestFirst = new ArrayList<>(dropped.entrySet());
-latestFirst.sort(Map.Entry.comparingByValue(Comparator.reverseOrder())); // so one visit suffices for each feed
-Set<Feed> visited = new LinkedHashSet<>();
-for (Map.Entry<String, Long> last : latestFirst) {
-for (Feed feed = index.narrowest(last.getKey()); feed != null && visited.add(feed); feed = index.wider(feed)) {
-FeedRow row = context.rows().require(Tables.FEEDS, FeedRules.key(feed));
-if (FeedRules.start(row) < last.getValue()) {
-FeedRow raised = row.toBuilder().setFloor(last.getValue()).build();
-context.rows().upsert(Tables.FEEDS, FeedRules.key(feed), raised);
-index.setStart(feed, raised);
-}
-}
-}
-}
+    /** Notes that the history has dropped events of these names, up to these revisions. No rollback may follow. */
+    void raiseFloors(Map<String, Long> dropped) {
+        List<Map.Entry<String, Long>> latestFirst = new ArrayList<>(dropped.entrySet());
+        latestFirst.sort(Map.Entry.comparingByValue(Comparator.reverseOrder())); // so one visit suffices for each feed
+        Set<Feed> visited = new LinkedHashSet<>();
+        for (Map.Entry<String, Long> last : latestFirst) {
+            for (Feed feed = index.narrowest(last.getKey());
+                    feed != null && visited.add(feed);
+                    feed = index.wider(feed)) {
+                FeedRow row = context.rows().require(Tables.FEEDS, FeedRules.key(feed));
+                if (FeedRules.start(row) < last.getValue()) {
+                    FeedRow raised = row.toBuilder().setFloor(last.getValue()).build();
+                    context.rows().upsert(Tables.FEEDS, FeedRules.key(feed), raised);
+                    index.setStart(feed, raised);
+                }
+            }
+        }
+    }
 
-/** Returns the feeds that cover a name: its own, then those of its prefixes, the longest first. */
+    /** Returns the feeds that cover a name: its own, then those of its prefixes, the longest first. */
     public static List<FeedInspection> inspect(ReadContext context, String name) {
         if (name.isEmpty()) {
             return List.of();

@@ -22,7 +22,7 @@ public record Batch(List<WatchEvent> events, ByteString encoded) {
     }
 
     /** Decodes a batch of the history. */
-public static Batch parse(ByteString encoded) {
+    public static Batch parse(ByteString encoded) {
         try {
             return new Batch(EventBatch.parseFrom(encoded).getEventsList(), encoded);
         } catch (InvalidProtocolBufferException e) {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.history;
 
-import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Feed;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +50,11 @@ public final class FeedRules {
     }
 
     /** Returns the revision after which a feed lacks only the events that are too old for the history. */
-public static long start(FeedRow feed) { return Math.max(feed.getSince(), feed.getFloor()); }
+    public static long start(FeedRow feed) {
+        return Math.max(feed.getSince(), feed.getFloor());
+    }
 
-/** Returns the key of the feed in FEEDS. */
+    /** Returns the key of the feed in FEEDS. */
     public static Key key(Feed feed) {
         return Tables.FEEDS.key(feed.getPrefix() ? PREFIX : NAME, feed.getName());
     }

@@ -37,8 +37,8 @@ public record HistoryReader(View view, long revision) {
         }
         HistoryHeadRow head = head(view);
         FeedRow feed = view.get(Tables.FEEDS, FeedRules.key(filter.feed()));
-        Refusal ended =
-                HistoryState.refusal(filter.feed(), feed == null ? null : FeedRules.start(feed), head.getFloor(), after);
+        Refusal ended = HistoryState.refusal(
+                filter.feed(), feed == null ? null : FeedRules.start(feed), head.getFloor(), after);
         if (ended != null) {
             return new HistoryPage(List.of(), after, ended);
         }
@@ -65,17 +65,24 @@ public record HistoryReader(View view, long revision) {
 
     /** Returns the row with the first event after a position; null if there is no such event. */
     private @Nullable HistoryRow rowAfter(long after, HistoryHeadRow head) {
-        if (after >= head.getEnd()) { return null; }
-View.Row<HistoryRow> last = view.last(Tables.HISTORY, Tables.HISTORY.key(head.getFloor()), Tables.HISTORY.key(after + 1));
-return last != null && last.row().getRevision() > after ? last.row() : rowFrom(after, head);
-}
+        if (after >= head.getEnd()) {
+            return null;
+        }
+        View.Row<HistoryRow> last =
+                view.last(Tables.HISTORY, Tables.HISTORY.key(head.getFloor()), Tables.HISTORY.key(after + 1));
+        return last != null && last.row().getRevision() > after ? last.row() : rowFrom(after, head);
+    }
 
-/** Returns the row with that key, or the next one if a full history has dropped it; null if there is none. */
-private @Nullable HistoryRow rowFrom(long key, HistoryHeadRow head) {
-if (key == head.getEnd()) { return null; }
-HistoryRow row = view.get(Tables.HISTORY, Tables.HISTORY.key(key));
-if (row != null) { return row; }
-var later = view.scan(Tables.HISTORY, Tables.HISTORY.key(key), Tables.HISTORY.key(head.getEnd()), 1);
-return later.isEmpty() ? null : later.get(0).row();
+    /** Returns the row with that key, or the next one if a full history has dropped it; null if there is none. */
+    private @Nullable HistoryRow rowFrom(long key, HistoryHeadRow head) {
+        if (key == head.getEnd()) {
+            return null;
+        }
+        HistoryRow row = view.get(Tables.HISTORY, Tables.HISTORY.key(key));
+        if (row != null) {
+            return row;
+        }
+        var later = view.scan(Tables.HISTORY, Tables.HISTORY.key(key), Tables.HISTORY.key(head.getEnd()), 1);
+        return later.isEmpty() ? null : later.get(0).row();
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
-import io.holdfast.statemachine.rows.HistoryAccountRow;
-import io.holdfast.statemachine.rows.HistoryLinkRow;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.holdfast.protocol.ClusterVersions;
@@ -27,7 +25,9 @@ import io.holdfast.statemachine.rows.GarbageMarkRow;
 import io.holdfast.statemachine.rows.GarbagePendingRow;
 import io.holdfast.statemachine.rows.GarbageRow;
 import io.holdfast.statemachine.rows.HandleRow;
+import io.holdfast.statemachine.rows.HistoryAccountRow;
 import io.holdfast.statemachine.rows.HistoryHeadRow;
+import io.holdfast.statemachine.rows.HistoryLinkRow;
 import io.holdfast.statemachine.rows.HistoryRow;
 import io.holdfast.statemachine.rows.HoldingRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
@@ -197,10 +197,12 @@ public final class Tables {
     /** Bounds and size of HISTORY: {@code [] -> HistoryHeadRow}. */
     public static final Table<HistoryHeadRow> HISTORY_HEAD =
             table(72, "HISTORY_HEAD", HistoryHeadRow.parser(), ClusterVersions.WATCHES);
-/** Shares of HISTORY: {@code account -> HistoryAccountRow}. */
-public static final Table<HistoryAccountRow> HISTORY_ACCOUNTS = table(73, "HISTORY_ACCOUNTS", HistoryAccountRow.parser(), ClusterVersions.FAIR_HISTORY);
-/** Links between the rows of an account: {@code revision of the earlier row -> HistoryLinkRow}. */
-public static final Table<HistoryLinkRow> HISTORY_LINKS = table(74, "HISTORY_LINKS", HistoryLinkRow.parser(), ClusterVersions.FAIR_HISTORY);
+    /** Shares of HISTORY: {@code account -> HistoryAccountRow}. */
+    public static final Table<HistoryAccountRow> HISTORY_ACCOUNTS =
+            table(73, "HISTORY_ACCOUNTS", HistoryAccountRow.parser(), ClusterVersions.FAIR_HISTORY);
+    /** Links between the rows of an account: {@code revision of the earlier row -> HistoryLinkRow}. */
+    public static final Table<HistoryLinkRow> HISTORY_LINKS =
+            table(74, "HISTORY_LINKS", HistoryLinkRow.parser(), ClusterVersions.FAIR_HISTORY);
     /** Delayed items of queues: {@code contents | deadline | ticket -> QueueItemRow}. */
     public static final Table<QueueItemRow> QUEUE_DELAYED =
             table(77, "QUEUE_DELAYED", QueueItemRow.parser(), ClusterVersions.DELAYED_ITEMS);

@@ -132,10 +132,11 @@ class FeedsTest {
         }
 
         assertThat(late.next()).isEqualTo("COMPACTED");
-        long oldest = script.call(script.session("a"), Watcher.subscribing("D")).getDone().getSubscribed().getOldest();
-assertThat(new Watcher(script, "D", "", oldest)
-                        .read(Long.MAX_VALUE)
-                        .batches())
+        long oldest = script.call(script.session("a"), Watcher.subscribing("D"))
+                .getDone()
+                .getSubscribed()
+                .getOldest();
+        assertThat(new Watcher(script, "D", "", oldest).read(Long.MAX_VALUE).batches())
                 .hasSize(67);
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
 import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.node.LocalNodes;
 import java.io.ByteArrayInputStream;
@@ -157,6 +158,7 @@ final class Scenario {
         commands.run("elect chair -- {folder}/no-such-program", 127);
         commands.run("throttle gateway --rate 1 --per 1h");
         commands.run("throttle gateway --timeout 0s", 75);
+        commands.run("throttle gateway --set --rate 2");
         commands.run("ttl settings 1h");
         commands.run("ttl settings");
         commands.run("dump settings");
@@ -191,6 +193,12 @@ final class Scenario {
         http.call("POST /api/v1/set-entry?id={dict}&key=1&value=2");
         http.call("POST /api/v1/remove-entry?id={dict}&at={at}&seen={seen}");
         http.call("POST /api/v1/purge?id={queue}");
+        variables.put(
+                "failing",
+                client.queue("mail", Object.class, QueueOptions.DEFAULT.maxDeliveries(1, client.queue("jobs")))
+                        .id());
+        http.call("POST /api/v1/redrive?id={failing}");
+        commands.run("queue redrive mail");
     }
 
     private void locks(HoldfastClient client) throws Exception {

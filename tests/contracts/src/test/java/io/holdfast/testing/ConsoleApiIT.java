@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.queue.QueueOptions;
+import io.holdfast.client.ratelimiter.Rate;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.Await;
 import io.holdfast.protocol.v1.BrowsePage;
@@ -242,6 +243,20 @@ class ConsoleApiIT {
         awaitAudit("objects", "/api/v1/purge\",\"outcome\":\"accepted\",\"detail\":\"id=" + queue.id());
     }
 
+    @Test
+    void limiter_listsItsKeysInPages() throws Exception {
+        var limiter = app.rateLimiter("limited", Rate.of(1, Duration.ofDays(1)));
+        for (int key = 0; key < 60; key++) {
+            limiter.forKey("k".repeat(key)).acquire();
+        }
+
+        assertThat(entries(limiter.id(), "no"))
+                .extracting(ContentEntry::getKey)
+                .hasSize(60)
+                .doesNotHaveDuplicates();
+        assertThat(edit(limiter.id(), first(limiter.id()), 1)).startsWith("400");
+    }
+
     private static void awaitAudit(String log, String text) throws Exception {
         Path file = holdfast.cluster().folder().resolve("n1/audit/" + log + ".0.log");
         Await.until(() -> Files.exists(file) && Files.readString(file).contains(text), Administrator.PATIENCE);
@@ -305,7 +320,7 @@ class ConsoleApiIT {
         for (String route : List.of("contents", "queue", "lock-keys", "object")) {
             assertThat(viewer.get(route, "id", secret.id())).as(route).startsWith("403");
         }
-        for (String route : List.of("set-entry", "remove-entry", "purge")) {
+        for (String route : List.of("set-entry", "remove-entry", "purge", "redrive")) {
             assertThat(viewer.post(route, "id", open, "key", 1, "value", 1))
                     .as(route)
                     .startsWith("403");

@@ -283,6 +283,22 @@ class ConsoleIT {
         confirm("Purge");
         browser.awaitText("Ready 0 Bound 900 Delivered 1 Delayed 0");
         assertThat(mail.isEmpty()).isTrue();
+        confirm("Redrive");
+        browser.awaitText("Redrive: 1 moved");
+        assertThat(mail.poll()).isEqualTo("dead");
+    }
+
+    @Test
+    void limiter_showsItsRateAndKeys() throws Exception {
+        var limiter = billing.rateLimiter("calls", Rate.perSecond(1));
+        limiter.setRate(Rate.of(2, Duration.ofHours(10)).burst(5));
+        limiter.forKey("17").acquire(2);
+        limiter.forKey("18").acquire(1);
+        signIn("ops");
+        open("Objects", "calls");
+        browser.awaitText("Rate 2 in 10 h Burst 5 Stored keys 2 .*\"17\" 3 full in 10 h \"18\" 4");
+        submit("find", "18", "Show");
+        browser.awaitText("(?i)Remarks \"18\" 4 full in 5 h");
     }
 
     @Test

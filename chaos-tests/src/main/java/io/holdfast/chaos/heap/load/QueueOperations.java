@@ -109,7 +109,18 @@ final class QueueOperations {
                         context -> any(context).delayedBy(context.patience()).offer(context.blob()))
                 .with("cancelDelayed", context -> context.finish(any(context).cancelDelayedAsync(context.below(1_000))))
                 .with("delayedCount", context -> context.finish(any(context).delayedCountAsync()))
+                .with("redrive", QueueOperations::redrive)
                 .with("clear", context -> context.finish(any(context).clearAsync()));
+    }
+
+    private static void redrive(OperationContext context) {
+        SharedQueue<byte[]> failing = context.client()
+                .newQueue(context.client().codec(byte[].class), QueueOptions.DEFAULT.maxDeliveries(1, any(context)));
+        try {
+            failing.redrive(2);
+        } finally {
+            context.client().drop(failing);
+        }
     }
 
     private static KindOperations receiving(KindOperations kind) {

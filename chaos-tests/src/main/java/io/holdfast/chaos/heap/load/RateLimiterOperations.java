@@ -24,6 +24,9 @@ final class RateLimiterOperations {
                                 .forKey("key" + context.below(1_000_000))
                                 .step()
                                 .acquire(1)))
+                .with(
+                        "setRate",
+                        context -> any(context).setRate(Rate.perSecond(1_000).burst(2 + context.below(1_000))))
                 .with("inspect", context -> any(context).inspect());
     }
 

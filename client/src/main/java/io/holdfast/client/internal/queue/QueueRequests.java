@@ -27,6 +27,8 @@ import io.holdfast.protocol.v1.QueueNack;
 import io.holdfast.protocol.v1.QueuePage;
 import io.holdfast.protocol.v1.QueuePut;
 import io.holdfast.protocol.v1.QueueQuery;
+import io.holdfast.protocol.v1.QueueRedrive;
+import io.holdfast.protocol.v1.QueueRedriven;
 import io.holdfast.protocol.v1.QueueRemove;
 import io.holdfast.protocol.v1.QueueRemoveItem;
 import io.holdfast.protocol.v1.QueueRemoved;
@@ -155,6 +157,22 @@ record QueueRequests(ObjectRef object, CommandExecutor executor, long delayNanos
     TypedCommand<@Nullable Void> taskDone(long count) {
         return operation(
                 QueueCommand.newBuilder().setTaskDone(QueueTaskDone.newBuilder().setCount(count)));
+    }
+
+    /** Sends commands until the dead letters have moved, and returns their number. */
+    long redrive(long deadLetter, long max) {
+        QueueRedriven last = QueueRedriven.newBuilder()
+                .setNext(QueueRedrive.newBuilder().setDeadLetter(deadLetter).setMax(max))
+                .build();
+        long moved = 0;
+        while (last.hasNext()) {
+            last = executor()
+                    .execute(new TypedCommand<>(
+                            command(QueueCommand.newBuilder().setRedrive(last.getNext())),
+                            reply -> reply.getQueue().getRedriven()));
+            moved += last.getMoved();
+        }
+        return moved;
     }
 
     TypedCommand<@Nullable Void> clear() {

@@ -272,6 +272,16 @@ public final class RemoteQueue<E> extends QueueCollection<E> {
         return requests.executor().callbacks().runAsync(() -> ackAll(all));
     }
 
+    @Override
+    public long redrive(long max) {
+        return requests.redrive(options.deadLetter(), max);
+    }
+
+    @Override
+    public CompletableFuture<Long> redriveAsync(long max) {
+        return requests.executor().callbacks().supplyAsync(() -> redrive(max));
+    }
+
     // ---- processed items -----------------------------------------------------------------------------
 
     @Override

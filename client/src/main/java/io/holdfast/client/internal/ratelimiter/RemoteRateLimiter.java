@@ -37,12 +37,33 @@ public final class RemoteRateLimiter extends RemoteObject<RateLimiterInfo> imple
 
     /** Opens or creates a rate limiter. */
     public static SharedRateLimiter open(ObjectOpener opener, Rate rate) {
-        Parameters.Builder parameters = Parameters.newBuilder()
-                .setRateLimiter(RateLimiterParameters.newBuilder()
-                        .setPermits(rate.permits())
-                        .setPeriodNanos(Timeouts.nanos(rate.period()))
-                        .setBurst(rate.burst()));
+        Parameters.Builder parameters = Parameters.newBuilder().setRateLimiter(parameters(rate));
         return new RemoteRateLimiter(opener.open(parameters), "", opener.executor());
+    }
+
+    private static RateLimiterParameters.Builder parameters(Rate rate) {
+        return RateLimiterParameters.newBuilder()
+                .setPermits(rate.permits())
+                .setPeriodNanos(Timeouts.nanos(rate.period()))
+                .setBurst(rate.burst());
+    }
+
+    @Override
+    public void setRate(Rate rate) {
+        executor.execute(change(rate));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> setRateAsync(Rate rate) {
+        return executor.executeAsync(change(rate));
+    }
+
+    private TypedCommand<@Nullable Void> change(Rate rate) {
+        return new TypedCommand<@Nullable Void>(
+                Command.newBuilder()
+                        .setRateLimiter(
+                                RateLimiterCommand.newBuilder().setObject(id()).setSetRate(parameters(rate))),
+                reply -> null);
     }
 
     @Override

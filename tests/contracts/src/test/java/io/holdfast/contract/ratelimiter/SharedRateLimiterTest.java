@@ -125,4 +125,19 @@ class SharedRateLimiterTest {
         // end
         assertThat(request.reserved()).isTrue();
     }
+
+    @Test
+    void setRate_reachesOpenLimiters_andAnOpenWithTheOldRateKeepsIt() throws Exception {
+        SharedRateLimiter limiter = shared.client().rateLimiter(shared.name(), DAILY);
+        limiter.acquire(2);
+        Rate faster = Rate.perSecond(1_000).burst(2);
+
+        shared.other().rateLimiter(limiter.name(), DAILY).setRateAsync(faster).get();
+
+        assertThat(limiter.tryAcquire(2, Duration.ofSeconds(1))).isTrue();
+        assertThatThrownBy(() -> limiter.setRate(Rate.of(1, Duration.ofDays(366))))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(shared.other().rateLimiter(limiter.name(), DAILY).inspect().rate())
+                .isEqualTo(faster);
+    }
 }
