@@ -159,7 +159,9 @@ class LimitedCallsTest {
         List<String> ran = new ArrayList<>();
         Call running = new Call();
         Call waiting = new Call();
+        CompletableFuture<Boolean> began = new CompletableFuture<>();
         calls.run(running, () -> {
+            began.complete(true);
             try {
                 go.await();
             } catch (InterruptedException e) {
@@ -171,6 +173,7 @@ class LimitedCallsTest {
             ran.add("waiting");
             return "";
         });
+        began.join();
         waiting.isGivenUp();
         running.isGivenUp();
         assertThat(used()).isEqualTo(2);
