@@ -81,6 +81,14 @@ class StaleTokenError(HoldfastError):
     """The token of a guard is no longer the current one of its lock."""
 
 
+class ForeignGuardError(StaleTokenError, ValueError):
+    """A guard is from another cluster, or from before a restore."""
+
+
+class EntryLostError(HoldfastError):
+    """Another call has removed or replaced the entry of a registration, which resumes when the key is free."""
+
+
 class OverReleaseError(HoldfastError, ValueError):
     """The permits would exceed their maximum."""
 

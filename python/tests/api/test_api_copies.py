@@ -4,6 +4,7 @@
 import multiprocessing
 import random
 import socket
+import time
 
 import pytest
 from nodes import until
@@ -104,30 +105,53 @@ def test_stale_reads_share_a_connection_and_replace_it(client, name):
     pytest.raises(errors.ClientClosedError, shared.size.stale)
 
 
-def test_a_registration_returns_when_its_key_is_free(client, other, name, end_session, monkeypatch):
-    monkeypatch.setattr(keeper, "_RENEW_SECONDS", 1e9)
+def test_a_write_that_changes_nothing_leaves_a_cache_readable(client, other, name, monkeypatch):
+    shared = client.dict(name)
+    with shared.cached(timeout=60) as cache:
+        for key in range(5):
+            other.dict(name)[key] = "theirs"
+            assert not shared.put_if_absent(key, "own") and cache[key] == "theirs"
+    monkeypatch.setattr(core_watch.WatchStream, "_receive", lambda self, _, seconds: time.sleep(seconds))
+    with shared.cached(timeout=0.05) as cache:
+        shared.setdefault(0)
+        shared.replace(0, 1, expected=2)
+        shared.update()
+        client.transaction(then=[shared.remove.step("absent")], otherwise=[shared.clear.step()])
+        assert len(cache) == 5
+
+
+def test_a_cache_without_a_watch_says_so(client, name, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(core_watch.WatchStream, "_receive", lambda self, *_: self._leave())
+        cache = client.dict(name).cached()
+        until(lambda: cache.state == "resuming" and "connection of the watch" in str(cache.cause))
+    until(lambda: cache.state == "active")
+
+
+def test_a_registration_returns_when_its_key_is_free(client, other, name, end_session):
     shared, theirs = client.dict(name), other.dict(name)
     with shared.register("taken", 1) as taken, shared.register("free", 1) as free:
-        end_session(client)
-        until(lambda: not theirs.copy())
         theirs["taken"] = 2
-        monkeypatch.setattr(keeper, "_RENEW_SECONDS", 0)
+        del theirs["free"]
+        until(lambda: "free" in theirs and isinstance(taken.cause, errors.EntryLostError) and not taken.registered)
+        end_session(client)
         until(lambda: free.registered)
-        assert theirs.copy() == {"taken": 2, "free": 1} and not taken.registered
+        assert theirs.copy() == {"taken": 2, "free": 1} and (taken.registered, taken.state) == (False, "resuming")
         del theirs["taken"]
         until(lambda: theirs.get("taken") == 1)
         theirs["free"] = 1
     assert theirs.copy() == {"free": 1}
 
 
-def test_a_registration_ends_with_its_successor_or_its_guard(client, name, end_session, hasty):
+def test_a_registration_ends_with_its_successor_or_its_guard(client, name, end_session):
     shared = client.dict(name)
     first, second = shared.register(1, "a"), shared.guarded_by(client.lock(name + "/lock").hold()).register(1.0, "b")
     assert not first.registered
     first.close()
     assert second.registered and shared[1] == "b"
     end_session(client)
-    until(lambda: not client._context.link.keeper.renewals)
+    until(lambda: second.state == "ended")
+    assert (first.cause, type(second.cause)) == (None, errors.StaleTokenError)
     assert not shared.copy()
 
 

@@ -173,6 +173,14 @@ def test_barrier_runs_its_action_and_breaks(client, threads):
         barrier.wait(0.01)
 
 
+def test_a_new_rate_applies_to_a_limiter_in_use(client, other, name):
+    limiter = client.rate_limiter(name, 1, 3600)
+    assert limiter.acquire() and not limiter.acquire(timeout=60)
+    other.rate_limiter(name, 1, 3600).set_rate(1000)
+    assert limiter.acquire(2, timeout=60) and client.rate_limiter(name, 1, 3600) == limiter
+    pytest.raises(ValueError, limiter.set_rate, 0)
+
+
 def test_election(client, other, name, threads):
     mine, theirs = client.election(name), other.election(name)
     with mine.campaign("a") as term:

@@ -1,8 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Transactions and watches."""
 
+import dataclasses
+import pickle
+import random
+
 import pytest
 
+import holdfast
 from holdfast import errors
 
 
@@ -143,3 +148,82 @@ def test_a_watch_of_a_prefix(client, name, threads):
     assert waiting.result() is None
     with pytest.raises(errors.CompactedError):
         client.watch(name, after=1).poll()
+
+
+def test_the_text_of_a_position_is_parsed_or_refused():
+    dice = random.Random(1)
+    for _ in range(200):
+        position = holdfast.WatchPosition("".join(dice.choices("a@-7~", k=dice.randint(1, 256))), dice.getrandbits(63))
+        assert holdfast.WatchPosition.parse(str(position)) == position
+    for text in ("", "7", "7@", "@a", "-7@a", "7@a b", "7@a\n", "\u0667@a", f"{1 << 63}@a", "7@" + "a" * 257):
+        pytest.raises(ValueError, holdfast.WatchPosition.parse, text)
+
+
+@pytest.mark.parametrize(("old", "new"), [({"x": 1, "y": 2}, {"y": 2, "x": 1}), ([[1]], [(1,)]), ([1], {1})])
+def test_transact_detects_a_change_that_equality_ignores(client, old, new):
+    def check(shared, write, *at):
+        def function(attempt):
+            found = attempt.read(shared.get.step(*at))
+            if repr(found) == repr(old):
+                write(*at, new)
+            return found
+
+        write(*at, old)
+        assert repr(client.transact(function, attempts=2)) == repr(new)
+
+    entries, items, names, cell = client.dict(), client.list(), client.namespace(), client.value(None, "O")
+    items.append(0)
+    for each in [(entries, entries.put, 1), (items, items.set, 0), (names, names.set, "a"), (cell, cell.set)]:
+        check(*each)
+
+
+@pytest.mark.parametrize("index", [0, -1])
+def test_transact_validates_a_read_that_raises(client, index):
+    def claim(attempt, me, meanwhile):
+        try:
+            attempt.read(owners.get.step(index))
+        except IndexError:
+            attempt.then(owners.append.step(me))
+        meanwhile()
+
+    owners = client.list()
+    client.transact(lambda outer: claim(outer, "a", lambda: client.transact(lambda inner: claim(inner, "b", int))))
+    assert owners.copy() == ["b"]
+    pytest.raises(IndexError, client.transact, lambda attempt: attempt.read(owners.get.step(1)))
+
+
+@pytest.mark.parametrize("reads", [1, 130])
+@pytest.mark.parametrize("effect", [AssertionError, ConnectionError, "a step that is too large"])
+def test_an_error_from_an_inconsistent_view_repeats_the_attempt(client, reads, effect):
+    def function(attempt):
+        if attempt.read(cell.get.step()):
+            return "consistent"
+        cell.set(1)
+        for _ in range(reads):
+            attempt.read(cell.get.step())
+        if isinstance(effect, type):
+            raise effect
+        attempt.then(cell.set.step(bytes(5 << 20)))
+
+    cell = client.value()
+    assert client.transact(function) == "consistent"
+
+
+def test_the_function_of_transact_sees_a_deletion(client, name):
+    def function(attempt):
+        try:
+            attempt.read(shared.size.step())
+        except errors.ObjectDeletedError:
+            return "deleted"
+        client.delete(name)
+
+    shared = client.dict(name)
+    assert client.transact(function) == "deleted"
+
+
+def test_a_guard_works_only_in_its_cluster(client, other):
+    with client.lock() as hold:
+        guard, shared = pickle.loads(pickle.dumps(hold.guard)), client.dict()
+        assert guard.cluster and guard == holdfast.Guard(guard.lock, guard.token)
+        assert other.transaction(when=[guard, holdfast.Guard(guard.lock, guard.token)])
+        pytest.raises(errors.ForeignGuardError, shared.guarded_by, dataclasses.replace(guard, cluster="another"))

@@ -5,11 +5,15 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
+from holdfast._api.backlog import EntryChange
+from holdfast._api.callbacks import Listener
+from holdfast._api.containers import Container
+from holdfast._api.lifecycle import Lifecycle, LongLived
 from holdfast._api.objects import MISSING
-from holdfast._api.plans import Block, Blocking, M, Plan, Scoped, T, operation
+from holdfast._api.plans import Block, Blocking, M, Plan, T, operation
 from holdfast._api.replica import Replica
 from holdfast._codec.keys import identity
 from holdfast._core import pb
@@ -19,13 +23,15 @@ if TYPE_CHECKING:
     from holdfast._api.mappings import Dict
 
 
-class CachedDict(Scoped[M]):
+class CachedDict(LongLived[M], Container[M]):
     """Read-only copy of a dict, which a thread and a watch keep current. Safe for use by multiple threads.
 
     Each read sees a state that the dict has had, with all writes that this client has completed, and decodes new
     instances. It raises ClusterUnavailableError if such a write does not arrive in time. All reads raise
     ObjectDeletedError after a deletion, ResourceExhaustedError above `max_bytes`, and ValueError after `close`.
     """
+
+    _abc = Mapping
 
     def __init__(self, source: Dict[M], max_bytes: int, timeout: float) -> None:
         if not (max_bytes > 0 and timeout > 0):
@@ -85,13 +91,25 @@ class CachedDict(Scoped[M]):
         self._source._require_distinct(len(copy), len(items))
         return copy
 
+    def add_listener(self, listener: Callable[[EntryChange], object]) -> None:
+        """Reports each current entry, and then each change in order, until the cache ends. It uses one thread.
+
+        A listener that is 4 MiB behind gets one change for each key. So does each listener after a gap in the history.
+        """
+        self._replica().add_listener(Listener(self._context.runner, listener))
+
+    def remove_listener(self, listener: Callable[[EntryChange], object]) -> None:
+        """Ends the reports. It does not wait for a running call."""
+        if replica := self._replicas.get(self._context.link.keeper):
+            replica.remove_listener(listener)
+
     def close(self) -> None:
         """Frees the entries, the thread and the watch. It does not wait for the cluster, and is no coroutine."""
         self._closed = True
         with contextlib.suppress(ValueError):
             self._context.runner.observers.remove(self._written)
         if replica := self._replicas.pop(self._context.link.keeper, None):
-            replica.end(self._closed_error())
+            replica.end()
 
     def _exit(self, failed: bool) -> Plan[None]:
         self.close()
@@ -100,31 +118,51 @@ class CachedDict(Scoped[M]):
     def _closed_error(self) -> Exception:
         return ValueError(f"The cache of {self._source!r} is closed.")
 
+    def _current_lifecycle(self) -> Lifecycle:
+        return self._lifecycle if self._closed or self._context.link.closed else self._replica().lifecycle
+
     def _replica(self) -> Replica:
         link = self._context.link
         if self._closed or link.closed:
             raise self._closed_error() if self._closed else CLOSED()
         if not (replica := self._replicas.get(link.keeper)):
-            new = Replica(link, self._source._feed(), self._source.id, self._max_bytes)
+            new = Replica(self._context, self._source._feed(), self._source.id, self._max_bytes)
             if (replica := self._replicas.setdefault(link.keeper, new)) is not new or self._closed:
-                new.end(self._closed_error())
+                new.end()
             else:
+                self._lifecycle = new.lifecycle
                 new.start()  # after `_written` can find it, so that each write is either loaded or recorded
         return replica
 
-    def _written(self, command: pb.Command, revision: int) -> None:
-        commands = [command, *(step.command for step in (*command.transaction.then, *command.transaction.otherwise))]
+    def _written(self, command: pb.Command, reply: pb.Reply) -> None:
+        transaction = command.transaction
+        commands = [command, *(step.command for step in (*transaction.then, *transaction.otherwise))]
         if command.delete.name == self._source.name or any(each.dict.object == self._source.id for each in commands):
             if replica := self._replicas.get(self._context.link.keeper):
                 with replica.changed:
-                    replica.own_write = max(replica.own_write, revision)
+                    if self._has_changed(replica, command, reply):
+                        replica.own_write = max(replica.own_write, reply.revision)
+                    else:
+                        replica.own_attempt = max(replica.own_attempt, reply.revision)
+                        replica.request(reply.revision)  # no event will report this revision
+
+    def _has_changed(self, replica: Replica, command: pb.Command, reply: pb.Reply) -> bool:
+        if command.HasField("transaction"):
+            steps = command.transaction.then if reply.transaction.succeeded else command.transaction.otherwise
+            pairs = zip(steps, reply.transaction.results, strict=True)
+            return any(self._has_changed(replica, step.command, result.reply) for step, result in pairs)
+        if command.dict.object != self._source.id:
+            return bool(command.HasField("delete") and reply.decided)
+        if command.dict.HasField("clear"):
+            return bool(replica.entries.rows) or replica.own_write > replica.revision
+        return bool(reply.dict.done or command.dict.update.entries)
 
     def _read(self, reader: Callable[[dict[object, tuple[bytes, bytes]]], T], revision: int = 1) -> Plan[T]:
         replica = self._replica()
-        if replica.revision < (wanted := max(revision, replica.own_write)):
-            yield Block(lambda: replica.wait(wanted, self._timeout if replica.revision else None))
+        if replica.revision < max(wanted := max(revision, replica.own_write), replica.own_attempt):
+            yield Block(lambda: replica.wait(wanted, self._timeout))
         with replica.changed:
-            replica.require_open()
+            replica.require_readable()
             return reader(replica.entries.rows)
 
     def _row(self, key: Any) -> Plan[tuple[bytes, bytes] | None]:

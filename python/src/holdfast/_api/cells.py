@@ -7,6 +7,7 @@ import array
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from holdfast._api.containers import ReadSequence
 from holdfast._api.lists import as_index, as_slice
 from holdfast._api.objects import SharedObject
 from holdfast._api.plans import Blocking, M, Plan, operation
@@ -79,7 +80,7 @@ class Value(_Cells[M]):
         self.set(value)
 
 
-class Array(_Cells[M]):
+class Array(_Cells[M], ReadSequence[M]):
     """Fixed number of cells, each with the operations of a Value. Each method is atomic."""
 
     _field = "array"

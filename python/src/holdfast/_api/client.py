@@ -5,10 +5,13 @@ from __future__ import annotations
 
 import atexit
 import builtins
+import contextlib
+import inspect
 from collections.abc import Callable, Iterable
-from typing import Any
+from typing import Any, Literal
 
 from holdfast._api import locks, transactions
+from holdfast._api.callbacks import Listener
 from holdfast._api.context import Context
 from holdfast._api.factory import Factory
 from holdfast._api.holds import HoldGroup
@@ -28,11 +31,13 @@ from holdfast._api.plans import (
     operation,
     read_pages,
 )
+from holdfast._api.positions import After
 from holdfast._api.steps import Precondition, Step
 from holdfast._api.transactions import Attempt, TransactionResult
-from holdfast._api.watches import Watch, as_name, start_watch
+from holdfast._api.watches import Watch, as_name, start_watch, subscribe
 from holdfast._codec import Codec
 from holdfast._core import pb
+from holdfast._core.keeper import CLOSED
 from holdfast._core.link import Link
 from holdfast._core.session import SessionState
 from holdfast._core.settings import Settings
@@ -43,17 +48,22 @@ class BaseClient(Factory[M], Scoped[M]):
 
     _runner = Runner
 
-    def __init__(self, endpoints: str | Iterable[str] | None = None, *, pickle: bool = False, **settings: Any) -> None:
+    def __init__(
+        self, endpoints: str | Iterable[str] | None = None, *, pickle: bool | Literal["always"] = False, **settings: Any
+    ) -> None:
         """Creates a client, which connects at its first call.
 
         `endpoints` has addresses as "host:port,host:port"; the default is HOLDFAST_ENDPOINTS. `pickle` allows values
         outside the shared model, and so lets each writer of an object run code in this process. The `settings` are
         `name`, `ttl`, `connect_timeout`, `tls`, `ca`, `cert`, `key`, `token`, `token_file`, `user`, `password` and
         `insecure`. Raises ValueError for a wrong value, and TypeError for an unknown name.
+
+        With `pickle="always"`, each collection becomes one pickle. That is faster, but Java cannot read it.
         """
         link = Link(Settings.of(endpoints, **settings))
-        codec = Codec(pickles=pickle, to_reference=self._reference)
+        codec = Codec(pickles=bool(pickle), prefers_pickles=pickle == "always", to_reference=self._reference)
         self._context = Context(self._runner(link), codec, self._resolve)
+        self._listeners: list[Listener] = []
         atexit.register(link.close)
 
     @property
@@ -67,11 +77,19 @@ class BaseClient(Factory[M], Scoped[M]):
         return self._context.link.session.id
 
     def add_listener(self, listener: Callable[[SessionState], object]) -> None:
-        """Reports each new state. The listener runs on the client's thread, and must not block or call the client."""
-        self._context.link.add_listener(listener)
+        """Reports each new state, in order. The listener may block, and delays no other one.
+
+        A plain function runs on a thread of its own. With asyncio, a coroutine function runs in the caller's loop.
+        """
+        runner = self._context.runner if inspect.iscoroutinefunction(listener) else Runner(self._context.link)
+        self._listeners.append(added := Listener(runner, listener))
+        self._context.link.add_listener(added)
 
     def remove_listener(self, listener: Callable[[SessionState], object]) -> None:
-        self._context.link.remove_listener(listener)
+        if added := next((each for each in self._listeners[::-1] if each.function == listener), None):
+            self._context.link.remove_listener(added)
+            with contextlib.suppress(ValueError):
+                self._listeners.remove(added)
 
     @operation
     def connect(self) -> Plan[None]:
@@ -84,6 +102,7 @@ class BaseClient(Factory[M], Scoped[M]):
         return self._exit(False)
 
     def _exit(self, failed: bool) -> Plan[None]:
+        self._context.end_all(CLOSED())
         yield Block(self._context.link.close)
         atexit.unregister(self._context.link.close)
 
@@ -95,10 +114,19 @@ class BaseClient(Factory[M], Scoped[M]):
     @operation
     def objects(self, prefix: str = "") -> Plan[builtins.dict[str, str]]:
         """Returns the names with a prefix, in order, each with its kind, such as "lock_table"."""
+        return (yield from self._names(prefix))[0]
+
+    @operation
+    def baseline(self, prefix: str) -> Plan[tuple[builtins.dict[str, str], int]]:
+        """Returns `objects(prefix)` and its revision, `after` which `watch(prefix, prefix=True)` has all changes."""
+        yield subscribe(pb.Feed(name=prefix, prefix=True))
+        return (yield from self._names(prefix))
+
+    def _names(self, prefix: str) -> Plan[tuple[builtins.dict[str, str], int]]:
         query = pb.Query(names={"prefix": prefix, "limit": PAGE})
         pages = yield from read_pages(self._context.link, query, lambda q, answer: after(q.names, answer.names.next))
         found = [each for page in pages for each in page.names.objects]
-        return {each.name: as_name(pb.Kind, each.kind).removeprefix("kind_") for each in found}
+        return {each.name: as_name(pb.Kind, each.kind).removeprefix("kind_") for each in found}, pages[0].revision
 
     @operation
     def delete(self, name: str) -> Plan[bool]:
@@ -119,11 +147,10 @@ class BaseClient(Factory[M], Scoped[M]):
         return dropped
 
     @operation
-    def watch(
-        self, name: str, *, prefix: bool = False, after: int | None = None, key_prefix: str = ""
-    ) -> Plan[Watch[M]]:
-        """Watches a name, or all names with this `prefix`, from now or `after` a revision. No object needs to exist.
+    def watch(self, name: str, *, prefix: bool = False, after: After = None, key_prefix: str = "") -> Plan[Watch[M]]:
+        """Watches a name, or all names with this `prefix`, from now or `after` a revision or position.
 
+        No object needs to exist. A position may be given as its text; one of another cluster raises CompactedError.
         `key_prefix` omits each change with a key, unless the key is text that begins with it.
         """
         return start_watch(self._context, pb.Feed(name=name, prefix=prefix), after, key_prefix, 0)

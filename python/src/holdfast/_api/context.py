@@ -4,14 +4,19 @@
 from __future__ import annotations
 
 import dataclasses
+import weakref
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from holdfast._api.grants import Grants
 from holdfast._api.plans import Plan, Runner
 from holdfast._codec import Codec, Opaque, references
 from holdfast._core import pb
 from holdfast.errors import DecodingError, HoldfastError, NoSuchObjectError, ObjectDeletedError
+
+if TYPE_CHECKING:
+    from holdfast._api.lifecycle import Lifecycle
+    from holdfast._api.registrations import Registrar
 
 
 @dataclasses.dataclass
@@ -34,6 +39,17 @@ class Context:
     def __init__(self, runner: Runner, codec: Codec, resolve: Callable[[int], Plan[Any]]) -> None:
         self.runner, self.link, self.codec, self.resolve = runner, runner.link, codec, resolve
         self.grants = Grants()
+        self.registrars: dict[object, Registrar] = {}  # by keeper: a forked child has its own
+        self._lifecycles: set[weakref.ref[Lifecycle]] = set()  # unlike a WeakSet, it can be copied atomically
+
+    def track(self, lifecycle: Lifecycle) -> None:
+        self._lifecycles.add(weakref.ref(lifecycle, self._lifecycles.discard))
+
+    def end_all(self, cause: Exception) -> None:
+        """Ends the long-lived objects, including watches that nobody reads."""
+        for reference in self._lifecycles.copy():
+            if lifecycle := reference():
+                lifecycle.end(cause)
 
     def decode(self, value: pb.Value) -> Plan[Any]:
         return (yield from self.decode_all([value]))[0]

@@ -4,10 +4,12 @@
 from __future__ import annotations
 
 import time
-from dataclasses import dataclass
+from collections.abc import Callable
 from typing import Any
 
+from holdfast._api.candidacies import Candidacy
 from holdfast._api.objects import Guard, SharedObject
+from holdfast._api.observers import Leader, Observer
 from holdfast._api.plans import M, Plan, Request, Scoped, Sleep, operation, timeout_nanos
 from holdfast._core import pb
 from holdfast._core.session import Session, SessionState
@@ -16,27 +18,45 @@ from holdfast.errors import ClientClosedError, ObjectDeletedError, SessionLostEr
 _POLL_SECONDS = 0.05  # a suspension is the passing of time, so no message announces it
 
 
-@dataclass(frozen=True)
-class Leader:
-    """The current term of an election."""
-
-    value: Any
-    token: int
-    session: int
-
-
 class Election(SharedObject[M]):
-    """Candidates lead one at a time, in the order of their campaigns. `watch` reports each change of the leader."""
+    """Candidates lead one at a time, in the order of their campaigns. `observe` reports each leader."""
 
     _field = "election"
 
     @operation
     def campaign(self, value: Any, timeout: float | None = None) -> Plan[Leadership[M]]:
         """Waits until this client leads, and publishes a value of at most 4 KiB. Raises TimeoutError."""
-        command = self._command(campaign={"value": self._encode(value), "timeout_nanos": timeout_nanos(timeout)})
-        request = Request(
+        return (yield from self._win(self._campaign(self._encode(value), timeout)))
+
+    @operation
+    def nominate(
+        self,
+        value: Any,
+        on_elected: Callable[[Leadership[M]], object] | None = None,
+        on_lost: Callable[[Leadership[M]], object] | None = None,
+    ) -> Plan[Candidacy[M]]:
+        """Campaigns in the background, and again after each term. Both listeners get the term.
+
+        `on_elected` may do the work of the leader; its exception ends the term. `on_lost` runs at the end of the term,
+        even if `on_elected` still runs. The client resigns and campaigns again when both have returned.
+        """
+        return (yield from Candidacy(self, self._encode(value), on_elected, on_lost)._begin())
+
+    @operation
+    def observe(self, listener: Callable[[Leader | None], object]) -> Plan[Observer[M]]:
+        """Reports the current leader or None, and then each change of the leader or its value. It needs a name.
+
+        A value that cannot be decoded is an Opaque. After a gap in the history, it continues with the current leader.
+        """
+        return (yield from Observer(self, listener)._begin())
+
+    def _campaign(self, value: pb.Value, timeout: float | None) -> Request:
+        command = self._command(campaign={"value": value, "timeout_nanos": timeout_nanos(timeout)})
+        return Request(
             command, True, lambda won, session: session.submit(self._term("resign", won.lock.acquired.token))
         )
+
+    def _win(self, request: Request) -> Plan[Leadership[M]]:
         reply = yield request
         if reply.HasField("timed_out"):
             raise TimeoutError(f"Another candidate has led {self!r} for the whole timeout.")
@@ -69,7 +89,7 @@ class Leadership(Scoped[M]):
     """One term as the leader, with its fencing `token` and `guard`. The end of a `with` block resigns."""
 
     def __init__(self, election: Election[M], session: Session, token: int) -> None:
-        self.token, self.guard = token, Guard(election.id, token)
+        self.token, self.guard = token, Guard(election.id, token, election._context.link.cluster)
         self._context, self._election, self._session = election._context, election, session
         self._suspensions = session.suspensions
         self._end = session.submit(election._term("await_end", token), waits=True)
@@ -81,7 +101,7 @@ class Leadership(Scoped[M]):
         session = self._session
         if self._end.done() or session.state is not SessionState.CONNECTED or session.suspensions != self._suspensions:
             self._over = True
-        return not self._over
+        return not (self._over or self._context.link.closed)
 
     @operation
     def wait_lost(self, timeout: float | None = None) -> Plan[bool]:

@@ -12,11 +12,12 @@ from holdfast._api.conditions import Condition
 from holdfast._api.elections import Election
 from holdfast._api.lists import List
 from holdfast._api.locks import Lock, LockTable, ReadWriteLock, RLock
-from holdfast._api.mappings import Dict, Namespace, Set, SortedDict
+from holdfast._api.mappings import Dict, Namespace, SortedDict
 from holdfast._api.objects import SharedObject
-from holdfast._api.permits import RateLimiter, Semaphore
+from holdfast._api.permits import RateLimiter, Semaphore, as_rate
 from holdfast._api.plans import Bound, M, Plan, Request, nanos, operation, timeout_nanos
 from holdfast._api.queues import Queue
+from holdfast._api.sets import Set
 from holdfast._api.signals import Barrier, Event, Latch
 from holdfast._codec import reference
 from holdfast._core import pb
@@ -109,8 +110,7 @@ class Factory(Bound[M]):
         self, name: str | None, permits: int, period: float = 1, *, burst: int | None = None
     ) -> Plan[RateLimiter[M]]:
         """Opens a limiter with `permits` for each `period` in seconds. A bucket holds `burst` permits, or `permits`."""
-        rate = {"permits": permits, "period_nanos": nanos("period", period)}
-        return self._open(name, rate_limiter={**rate, "burst": permits if burst is None else burst})
+        return self._open(name, rate_limiter=as_rate(permits, period, burst))
 
     @operation
     def election(self, name: str | None = None, *, lock_delay: float = 1) -> Plan[Election[M]]:

@@ -3,10 +3,10 @@
 
 from __future__ import annotations
 
-import os
 import threading
 from typing import TYPE_CHECKING, Any
 
+from holdfast._core import threads
 from holdfast._core.session import Session
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ def _in_child() -> None:
     _mutex = threading.RLock()
 
 
-os.register_at_fork(after_in_child=_in_child)
+threads.after_fork(_in_child)
 
 
 class Grants:

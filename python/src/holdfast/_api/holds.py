@@ -40,7 +40,7 @@ class Hold(Scoped[M]):
     @property
     def guard(self) -> Guard:
         """The current token. A wait for a condition gives the hold a new one."""
-        return Guard(self._guarded, self.token)
+        return Guard(self._guarded, self.token, self._context.link.cluster)
 
     @property
     def held(self) -> bool:

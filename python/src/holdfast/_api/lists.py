@@ -4,9 +4,10 @@
 from __future__ import annotations
 
 import operator
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, MutableSequence
 from typing import Any
 
+from holdfast._api.containers import Container
 from holdfast._api.objects import SharedObject
 from holdfast._api.plans import PAGE, Blocking, M, Plan, Request, operation
 from holdfast._api.steps import step_operation
@@ -23,13 +24,14 @@ def as_slice(part: slice) -> pb.Slice:
     return pb.Slice(start=start, stop=stop, step=step)
 
 
-class List(SharedObject[M]):
+class List(SharedObject[M], Container[M]):
     """List with Python's indexes and slices. Each method is atomic, and adds at most 10,000 values and 3 MiB.
 
     The cluster searches and sorts encoded values: 1 differs from 1.0, and pickles are equal if their bytes are.
     """
 
     _field = "list"
+    _abc = MutableSequence
 
     @step_operation
     def get(self, index: int | slice) -> Plan[Any]:
@@ -147,6 +149,11 @@ class List(SharedObject[M]):
     def __delitem__(self: List[Blocking], index: int | slice) -> None:
         self._require_blocking()
         self.delete(index)
+
+    def __iadd__(self: List[Blocking], values: Iterable[Any]) -> List[Blocking]:
+        self._require_blocking()
+        self.extend(values)
+        return self
 
     def __contains__(self: List[Blocking], value: Any) -> bool:
         self._require_blocking()

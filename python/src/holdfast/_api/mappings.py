@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Dicts, sorted dicts, sets and namespaces."""
+"""Dicts, sorted dicts and namespaces."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+import enum
+from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMapping
 from typing import Any
 
+from holdfast._api import transactions
 from holdfast._api.caches import CachedDict
+from holdfast._api.containers import Container
 from holdfast._api.objects import MISSING, SharedObject
 from holdfast._api.plans import PAGE, Blocking, M, Plan, after, nanos, operation
 from holdfast._api.registrations import Registration
@@ -16,18 +19,29 @@ from holdfast._core import pb
 from holdfast.errors import DecodingError
 
 
-class _Keyed(SharedObject[M]):
+class _Absent(enum.Enum):
+    ABSENT = "absent"
+
+
+ABSENT = _Absent.ABSENT
+"""Result with which a function of `compute` or `merge` removes the entry. None is an ordinary value."""
+
+
+class Keyed(SharedObject[M], Container[M]):
+    """Base of dicts and sets."""
+
     _exact_keys = False
 
     def _key(self, key: Any) -> pb.Value:
-        return self._encode(key) if self._exact_keys else self._context.codec.encode_key(key)
+        codec = self._context.codec
+        return codec.encode_exact_key(key) if self._exact_keys else codec.encode_key(key)
 
     def _require_distinct(self, found: int, stored: int) -> None:
         if found != stored:
             raise DecodingError(f"{self!r} has keys that are equal only in Python, such as 1 and 1.0. Iterate over it.")
 
 
-class Dict(_Keyed[M]):
+class Dict(Keyed[M]):
     """Dict in the order of insertion. Each method is atomic, and reads of all entries return a copy of one instant.
 
     Each write replaces the life of its entry: it expires after `ttl` seconds, and ends with the session if it is
@@ -35,6 +49,7 @@ class Dict(_Keyed[M]):
     """
 
     _field = "dict"
+    _abc = MutableMapping
 
     @step_operation
     def get(self, key: Any, default: Any = None) -> Plan[Any]:
@@ -78,10 +93,18 @@ class Dict(_Keyed[M]):
 
     @step_operation
     def update(
-        self, entries: Mapping[Any, Any] | Iterable[tuple[Any, Any]], *, ttl: float | None = None, bound: bool = False
+        self,
+        /,
+        entries: Mapping[Any, Any] | Iterable[tuple[Any, Any]] = (),
+        *,
+        ttl: float | None = None,
+        bound: bool = False,
+        **named: Any,
     ) -> Plan[None]:
         """Writes all entries or none: at most 5,000 entries and 3 MiB."""
-        pairs = entries.items() if hasattr(entries, "items") else entries
+        if hasattr(entries, "keys") and not hasattr(entries, "items"):
+            entries = dict(entries)
+        pairs = [*(entries.items() if hasattr(entries, "items") else entries), *named.items()]
         yield from self._write("update", ttl, bound, entries=[self._entry(key, value) for key, value in pairs])
 
     @step_operation
@@ -109,6 +132,44 @@ class Dict(_Keyed[M]):
     @step_operation
     def clear(self) -> Plan[None]:
         yield self._send(clear={})
+
+    @operation
+    def compute(
+        self,
+        key: Any,
+        function: Callable[[Any], Any],
+        default: Any = None,
+        *,
+        ttl: float | None = None,
+        attempts: int = 1000,
+    ) -> Plan[Any]:
+        """Stores `function(value)` atomically, or `function(default)` if the key is absent, and returns it.
+
+        The result `holdfast.ABSENT` removes the entry. After a conflict, the function runs again, so it must not change
+        `default` or have other effects. Raises TransactionConflictError after the last attempt.
+        """
+        return self._compute(key, lambda old: function(default if old is ABSENT else old), ttl, attempts)
+
+    @operation
+    def merge(
+        self,
+        key: Any,
+        value: Any,
+        function: Callable[[Any, Any], Any],
+        *,
+        ttl: float | None = None,
+        attempts: int = 1000,
+    ) -> Plan[Any]:
+        """Stores `value` if the key is absent, and else `function(old, value)`, with the rules of `compute`."""
+        return self._compute(key, lambda old: value if old is ABSENT else function(old, value), ttl, attempts)
+
+    def _compute(self: Any, key: Any, function: Callable[[Any], Any], ttl: float | None, attempts: int) -> Plan[Any]:
+        def body(attempt: transactions.Attempt[Any]) -> Plan[Any]:
+            new = yield from transactions.call(function, (yield from attempt._read(self.get.step(key, ABSENT))))
+            attempt.then(self.remove.step(key) if new is ABSENT else self.put.step(key, new, ttl=ttl))
+            return new
+
+        return transactions.repeat(self._context, body, attempts)
 
     @operation
     def keys(self) -> Plan[list[Any]]:
@@ -142,7 +203,7 @@ class Dict(_Keyed[M]):
 
     @operation
     def register(self, key: Any, value: Any) -> Plan[Registration[M]]:
-        """Writes a bound entry, and writes it again in each new session. Closes an earlier registration of the key."""
+        """Writes a bound entry, and writes it again whenever it is gone. Closes an earlier registration of the key."""
         return Registration(self, self._entry(key, value))._begin()
 
     def _entry(self, key: Any, value: Any) -> dict[str, pb.Value]:
@@ -247,84 +308,6 @@ class SortedDict(Dict[M]):
             return True
 
         return self._pages(advance, range=first)
-
-
-class Set(_Keyed[M]):
-    """Set whose elements have the rules of a dict's keys. Each method is atomic, and takes at most 5,000 elements."""
-
-    _field = "set"
-
-    @step_operation
-    def add(self, element: Any) -> Plan[bool]:
-        """Adds an element. Returns whether it was absent."""
-        return bool((yield from self._change("add", [element])).added)
-
-    @step_operation
-    def discard(self, element: Any) -> Plan[bool]:
-        """Removes an element. Returns whether it was present."""
-        return bool((yield from self._change("remove", [element])).removed)
-
-    @operation
-    def remove(self, element: Any) -> Plan[None]:
-        if not (yield from self._change("remove", [element])).removed:
-            raise KeyError(element)
-
-    @step_operation
-    def update(self, elements: Iterable[Any]) -> Plan[int]:
-        """Adds elements. Returns how many were absent."""
-        return int((yield from self._change("add", elements)).added)
-
-    @step_operation
-    def difference_update(self, elements: Iterable[Any]) -> Plan[int]:
-        """Removes elements. Returns how many were present."""
-        return int((yield from self._change("remove", elements)).removed)
-
-    @step_operation
-    def pop(self) -> Plan[Any]:
-        """Removes the element that was added last. Raises KeyError if there is none."""
-        reply = (yield self._send(pop={})).set
-        if not reply.HasField("popped"):
-            raise KeyError("pop from an empty set")
-        return self._context.codec.decode_key(reply.popped)
-
-    @step_operation
-    def clear(self) -> Plan[None]:
-        yield self._send(update={"clear": True})
-
-    @step_operation
-    def contains(self, element: Any) -> Plan[bool]:
-        return bool((yield self._ask(contains={"element": self._key(element)})).set.contains)
-
-    @step_operation
-    def size(self) -> Plan[int]:
-        return int((yield self._ask(size={})).set.size)
-
-    @operation
-    def copy(self) -> Plan[set[Any]]:
-        """Returns the elements at one instant."""
-        elements = yield from self._read()
-        copy = set(elements)
-        self._require_distinct(len(copy), len(elements))
-        return copy
-
-    def _change(self, verb: str, elements: Iterable[Any]) -> Plan[pb.SetReply]:
-        return (yield self._send(update={verb: [self._key(each) for each in elements]})).set
-
-    def _read(self) -> Plan[list[Any]]:
-        pages = yield from self._pages(lambda q, a: after(q.set.page, a.set.elements.next), page={"limit": PAGE})
-        return [self._context.codec.decode_key(each) for page in pages for each in page.set.elements.elements]
-
-    def __contains__(self: Set[Blocking], element: Any) -> bool:
-        self._require_blocking()
-        return self.contains(element)
-
-    def __len__(self: Set[Blocking]) -> int:
-        self._require_blocking()
-        return self.size()
-
-    def __iter__(self: Set[Blocking]) -> Iterator[Any]:
-        self._require_blocking()
-        return iter(self._context.runner.run(self._read()))
 
 
 class Namespace(SharedObject[M]):

@@ -3,16 +3,18 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 
 from holdfast._api.context import Context
 from holdfast._api.plans import Bound, M, Plan, Request, operation, read_pages
+from holdfast._api.positions import After
 from holdfast._api.watches import Watch, start_watch, subscribe
 from holdfast._codec import Opaque
 from holdfast._core import pb
-from holdfast.errors import DecodingError
+from holdfast.errors import DecodingError, ForeignGuardError
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -26,6 +28,8 @@ class Guard:
 
     lock: int
     token: int
+    cluster: str = dataclasses.field(default="", compare=False, repr=False)
+    """Id of the cluster that has granted the token. If it is empty, the client does not check it."""
 
 
 class Grant(Protocol):
@@ -36,10 +40,15 @@ class Grant(Protocol):
 Fence = Guard | Grant
 
 
-def guard_of(fence: Fence) -> pb.Guard:
+def guard_of(context: Context, fence: Fence) -> pb.Guard:
     guard = getattr(fence, "guard", fence)
     if not isinstance(guard, Guard):
         raise TypeError(f"{fence!r} has no fencing token. Pass a Hold, a Leadership or a Guard.")
+    if guard.cluster not in ("", context.link.cluster):
+        raise ForeignGuardError(
+            f"{fence!r} belongs to the cluster {guard.cluster}, and this client to {context.link.cluster}. Guard the "
+            "call with a lock of the same cluster."
+        )
     return pb.Guard(lock=guard.lock, token=guard.token)
 
 
@@ -57,7 +66,7 @@ class SharedObject(Bound[M]):
     def guarded_by(self, *fences: Fence) -> Self:
         """Returns a view whose commands raise StaleTokenError, and change nothing, after one of the grants ends."""
         for fence in fences:
-            guard_of(fence)
+            guard_of(self._context, fence)
         return self._view(type(self), _fences=self._fences + fences)  # type: ignore[no-any-return]
 
     @operation
@@ -66,7 +75,7 @@ class SharedObject(Bound[M]):
         return dict(as_plain(self._context, (yield from self._inspect())))
 
     @operation
-    def watch(self, *, after: int | None = None, key_prefix: str = "") -> Plan[Watch[M]]:
+    def watch(self, *, after: After = None, key_prefix: str = "") -> Plan[Watch[M]]:
         """Starts a watch, as `Client.watch` does. It ends when this object is deleted. The object needs a name."""
         return start_watch(self._context, self._feed(), after, key_prefix, self.id)
 
@@ -89,7 +98,7 @@ class SharedObject(Bound[M]):
     def _command(self, **fields: Any) -> pb.Command:
         command = pb.Command(**{self._field: {"object": self.id, **fields}})
         for fence in self._fences:
-            command.guards.append(guard_of(fence))
+            command.guards.append(guard_of(self._context, fence))
         return command
 
     def _send(self, **fields: Any) -> Request:

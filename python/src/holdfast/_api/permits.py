@@ -6,7 +6,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from holdfast._api.objects import SharedObject
-from holdfast._api.plans import Acquirable, M, Plan, Request, Sleep, operation, timeout_nanos
+from holdfast._api.plans import Acquirable, M, Plan, Request, Sleep, nanos, operation, timeout_nanos
 from holdfast._api.steps import step_operation
 from holdfast._core import pb
 from holdfast._core.session import Session
@@ -95,6 +95,10 @@ class Reservation:
         return self.reserved
 
 
+def as_rate(permits: int, period: float, burst: int | None) -> dict[str, int | None]:
+    return {"permits": permits, "period_nanos": nanos("period", period), "burst": permits if burst is None else burst}
+
+
 class RateLimiter(SharedObject[M]):
     """One token bucket for each key. Permits never return, even after an interrupt."""
 
@@ -112,6 +116,14 @@ class RateLimiter(SharedObject[M]):
     def reserve(self, permits: int = 1, *, key: str = "", max_delay: float | None = None) -> Plan[Reservation]:
         """Takes permits that are usable within `max_delay`, and leaves the wait to the caller."""
         return self._reserve(permits, key, max_delay)
+
+    @operation
+    def set_rate(self, permits: int, period: float = 1, *, burst: int | None = None) -> Plan[None]:
+        """Changes the rate of all keys, for all clients. It needs cluster version 9 and the right `manage`.
+
+        The arguments are those of `Client.rate_limiter`, which afterwards opens the limiter with any rate.
+        """
+        yield self._send(set_rate=as_rate(permits, period, burst))
 
     def _reserve(self, permits: int, key: str, delay: float | None) -> Plan[Reservation]:
         reserve = {"key": key, "permits": permits, "max_delay_nanos": timeout_nanos(delay)}

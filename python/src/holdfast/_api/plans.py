@@ -8,15 +8,15 @@ A runner performs the effects, so a plan itself never blocks.
 from __future__ import annotations
 
 import functools
+import inspect
 import itertools
 import math
-import threading
 import time
 from collections.abc import Callable, Coroutine, Generator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, Protocol, TypeVar, cast, overload
 
-from holdfast._core import pb
+from holdfast._core import pb, threads
 from holdfast._core.call import Call, GiveBack
 from holdfast._core.link import Cursor, Link
 from holdfast._core.session import Session
@@ -46,7 +46,7 @@ P = ParamSpec("P")
 OWNER_TAGS = itertools.count(1)  # the ids of threads repeat
 PAGE = 10_000
 _MAX_NANOS = (1 << 63) - 1
-_thread = threading.local()
+_CANNOT_AWAIT = "A blocking client cannot await a function. Pass a plain one, or use holdfast.aio.Client."
 
 
 @dataclass
@@ -67,6 +67,8 @@ class Request:
             session = self.session or link.session
             if isinstance(self.message, pb.Query):
                 self.sent = session.ask(self.message) if blocks else session.submit_query(self.message)
+            elif blocks and self.abandons:
+                self.sent = session.send(self.message, waits=self.waits, give_back=self.give_back)
             else:
                 self.sent = session.submit(self.message, waits=self.waits, give_back=self.give_back)
         return self.sent
@@ -98,6 +100,8 @@ class Block:
 
 Effect = Request | Sleep | Callback | Block
 Plan = Generator[Effect, Any, T]
+Invoker = Callable[[Callable[[], object]], BaseException | None]
+"""Runs a function of the program for a thread of the client. It blocks, and returns the exception, if any."""
 
 
 class Runner:
@@ -107,21 +111,34 @@ class Runner:
 
     def __init__(self, link: Link) -> None:
         self.link = link
-        self.observers: list[Callable[[pb.Command, int], object]] = []
-        """Each gets a completed command and its revision, before the caller does."""
+        self.observers: list[Callable[[pb.Command, pb.Reply], object]] = []
+        """Each gets a completed command and its reply, before the caller does."""
 
     def result(self, request: Request) -> Any:
         result = request.call.result()
         if self.observers and isinstance(request.message, pb.Command):
             for observer in self.observers.copy():
-                observer(request.message, result.revision)
+                observer(request.message, result)
         return result
 
     def owner(self) -> int:
         """Returns the tag that identifies the caller as the owner of locks."""
-        if not hasattr(_thread, "owner"):
-            _thread.owner = next(OWNER_TAGS)
-        return int(_thread.owner)
+        own = threads.own()
+        return int(own.get("owner") or own.setdefault("owner", next(OWNER_TAGS)))
+
+    def invoker(self, listener: Callable[..., object]) -> Invoker:
+        """Returns the way to call a listener. Raises TypeError if there is none."""
+        if inspect.iscoroutinefunction(listener):
+            raise TypeError(_CANNOT_AWAIT)
+        return self._invoke
+
+    def _invoke(self, function: Callable[[], object]) -> BaseException | None:
+        threads.own().pop("owner", None)  # each call is a new owner, so it cannot reenter a hold of an earlier one
+        try:
+            self._block(Callback(function))
+        except BaseException as error:
+            return error
+        return None
 
     def run(self, plan: Plan[Any]) -> Any:
         resume: Callable[[Any], Effect] = plan.send
@@ -131,6 +148,8 @@ class Runner:
                 effect = resume(value)
             except StopIteration as end:
                 return end.value
+            finally:
+                value = None  # an exception would form a cycle with this frame
             try:
                 resume, value = plan.send, self._block(effect)
             except BaseException as error:
@@ -147,7 +166,7 @@ class Runner:
         result = effect.function()
         if isinstance(result, Coroutine):
             result.close()
-            raise TypeError("A blocking client cannot await a function. Pass a plain one, or use holdfast.aio.Client.")
+            raise TypeError(_CANNOT_AWAIT)
         return result
 
 

@@ -3,18 +3,20 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import math
 import threading
 import time
 from collections import deque
 from collections.abc import AsyncIterator, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
+from holdfast import errors
 from holdfast._api.context import Context, checked
-from holdfast._api.plans import Async, Block, Blocking, M, Plan, Request, Scoped, operation, timeout_nanos
+from holdfast._api.lifecycle import TICK_SECONDS, Lifecycle, LongLived
+from holdfast._api.plans import Async, Block, Blocking, M, Plan, Request, operation, timeout_nanos
+from holdfast._api.positions import After, WatchPosition, revision_in
 from holdfast._core import pb
 from holdfast._core.watch import WatchStream
 from holdfast.errors import HoldfastError
@@ -71,26 +73,39 @@ class ChangeBatch:
 
     revision: int
     changes: tuple[Change, ...]
+    cluster: str = field(default="", compare=False, repr=False)
+
+    @property
+    def position(self) -> WatchPosition:
+        """The revision with its cluster. Store this, because another cluster may have the same revision."""
+        return WatchPosition(self.cluster, self.revision)
 
     def __iter__(self) -> Iterator[Change]:
         return iter(self.changes)
 
 
-class Watch(Scoped[M]):
+class Watch(LongLived[M]):
     """Iterates over batches of changes. It has one reader at a time; any thread may close it.
 
     It continues across failovers and lost sessions. It raises CompactedError if it is behind the cluster's history.
-    All changes up to `revision` have been returned.
+    All changes up to `revision` have been returned. It has no thread, so it detects a failure while it is read.
     """
 
-    def __init__(self, context: Context, start: pb.StartWatch, object_id: int) -> None:
-        self._context, self._object = context, object_id
-        self._stream = WatchStream(context.link, start)
+    def __init__(self, context: Context, start: pb.StartWatch, object_id: int, deleted_by: float) -> None:
+        self._context, self._object, self._deleted_by = context, object_id, deleted_by
+        self._name, self._started = start.feed.name, False
+        self._lifecycle = Lifecycle(context, f"watch of {self._name!r}", follows_forks=True)
+        self._stream = WatchStream(context.link, start, on_stall=self._lifecycle.stalled)
         self._batches: deque[pb.EventBatch] = deque()
         self._receiving = threading.Lock()
         self._through: int = start.after
         self.revision: int = start.after
         self.closed = False
+
+    @property
+    def position(self) -> WatchPosition:
+        """`revision` with its cluster. It also advances while nothing changes."""
+        return WatchPosition(self._context.link.cluster, self.revision)
 
     @operation
     def poll(self, timeout: float | None = None) -> Plan[ChangeBatch | None]:
@@ -102,10 +117,15 @@ class Watch(Scoped[M]):
                 if batch := (yield from self._next_batch()):
                     return batch
                 continue
+            if self.revision >= self._deleted_by:
+                self._deleted()
+                break
             yield Block(functools.partial(self._receive, max(0, min(_SLICE_SECONDS, deadline - time.monotonic()))))
             through = self._through
             if not self._batches:
                 self.revision = max(self.revision, through)
+                if self._lifecycle.ended and not self.closed:
+                    self._lifecycle.require_running()
                 if time.monotonic() >= deadline:
                     break
         return None
@@ -114,12 +134,33 @@ class Watch(Scoped[M]):
         """Keeps the response in the watch, because a cancelled task does not get the result of this method."""
         if self._receiving.acquire(timeout=seconds):
             try:
+                if self._lifecycle.ended:
+                    return
+                if not self._lifecycle.due:
+                    return time.sleep(min(seconds, TICK_SECONDS))
                 while not self._batches and (response := self._stream.next(seconds)) is not None:
                     self._batches.extend(response.batches)
-                    self._through = response.through
+                    self._through, self._started = response.through, True
+                    self._lifecycle.succeeded()
                     seconds = 0  # a change may have arrived behind these reports of progress
+            except HoldfastError as error:
+                self._failed(error)
             finally:
                 self._receiving.release()
+
+    def _failed(self, error: HoldfastError) -> None:
+        # A watch promises every change, so it cannot pass over a gap or a time without the right.
+        is_gap = isinstance(error, errors.CompactedError | errors.PermissionDeniedError)
+        if is_gap or (isinstance(error, errors.ResourceExhaustedError) and not self._started):
+            self._lifecycle.end(error)
+        else:
+            self._lifecycle.failed(error)
+        if self._lifecycle.ended:
+            self._stream.close()
+
+    def _deleted(self) -> None:
+        self._lifecycle.end(errors.ObjectDeletedError(f"{self._name!r} was deleted. Open and watch it again."))
+        self.close()
 
     def _next_batch(self) -> Plan[ChangeBatch | None]:
         events = self._batches[0].events
@@ -130,12 +171,13 @@ class Watch(Scoped[M]):
         self._batches.popleft()
         self.revision = events[-1].revision
         if self._object and any(change.type == "deleted" for change in changes):
-            self.close()
-        return ChangeBatch(self.revision, changes) if changes else None
+            self._deleted()
+        return ChangeBatch(self.revision, changes, self._context.link.cluster) if changes else None
 
     def close(self) -> None:
         """Ends the watch. It does not block, and is no coroutine."""
         self.closed = True
+        self._lifecycle.end()
         self._stream.close()
 
     def _exit(self, failed: bool) -> Plan[None]:
@@ -156,14 +198,21 @@ def subscribe(feed: pb.Feed) -> Request:
     return Request(pb.Command(subscribe={"feed": feed}))
 
 
-def start_watch(
-    context: Context, feed: pb.Feed, after: int | None, key_prefix: str, object_id: int
-) -> Plan[Watch[Any]]:
+def start_watch(context: Context, feed: pb.Feed, after: After, key_prefix: str, object_id: int) -> Plan[Watch[Any]]:
     revision = (yield subscribe(feed)).revision
-    if object_id and after is None:  # a deleted object would never report its end
-        yield Request(pb.Query(inspect={"object": object_id}))
+    after, deleted_by = revision_in(context.link.cluster, after), math.inf
+    if object_id and not (yield from _has_name(object_id, must_exist=after is None)):
+        deleted_by = (yield subscribe(feed)).revision  # the event of the deletion may precede the start
     start = pb.StartWatch(feed=feed, after=revision if after is None else after, key_prefix=key_prefix)
-    watch: Watch[Any] = Watch(context, start, object_id)
-    with contextlib.suppress(HoldfastError):  # `poll` gets it again
-        yield Block(functools.partial(watch._receive, _SLICE_SECONDS))  # connects, so that `poll(0)` finds changes
+    watch: Watch[Any] = Watch(context, start, object_id, deleted_by)
+    yield Block(functools.partial(watch._receive, _SLICE_SECONDS))  # connects, so that `poll(0)` finds changes
     return watch
+
+
+def _has_name(object_id: int, must_exist: bool) -> Plan[bool]:
+    try:
+        return bool((yield Request(pb.Query(inspect={"object": object_id}))).inspection.name)
+    except (errors.ObjectDeletedError, errors.NoSuchObjectError):
+        if must_exist:
+            raise
+        return False

@@ -7,6 +7,7 @@ import threading
 import time
 import weakref
 from collections import deque
+from collections.abc import Callable
 
 from holdfast import errors
 from holdfast._core import pb, polls, threads
@@ -37,7 +38,15 @@ class _Renewal:
 class WatchStream:
     """A watch of a feed to which the caller has subscribed. It reads only during `next`, and so buffers little."""
 
-    def __init__(self, link: Link, start: pb.StartWatch, bell: Bell | None = None) -> None:
+    def __init__(
+        self,
+        link: Link,
+        start: pb.StartWatch,
+        bell: Bell | None = None,
+        on_stall: Callable[[Exception], object] | None = None,
+    ) -> None:
+        """`on_stall` runs within `next`, while several attempts in a row get no response."""
+        self._on_stall = on_stall
         self.wanted = 0
         """Revision that the node should report as soon as it can. Another thread sets it, and rings the bell."""
         self._bell, self._requested = bell, 0
@@ -107,6 +116,8 @@ class WatchStream:
     def _open(self) -> None:
         if self._keeper.search.is_replaced():
             raise errors.OtherClusterError("Another cluster has replaced that of the watch. Connect a new client.")
+        if self._on_stall and self._pause > _STEP_SECONDS:
+            self._on_stall(errors.ClusterUnavailableError("No node answers on the connection of the watch."))
         routes = self._keeper.search.routes()
         route = routes[self._attempts % len(routes)]
         self._attempts += 1
