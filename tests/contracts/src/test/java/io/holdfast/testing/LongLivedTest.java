@@ -22,7 +22,6 @@ import io.holdfast.client.watch.Changes;
 import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
-import io.holdfast.protocol.v1.NewToken;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.UserChange;
 import java.nio.file.Files;
@@ -62,11 +61,6 @@ class LongLivedTest {
         node.close();
     }
 
-    private static AccessChanged token(String user) {
-        return node.change(AccessChange.newBuilder()
-                .setAddToken(NewToken.newBuilder().setUser(user).setTtlMillis(3_600_000)));
-    }
-
     private static void revoke(AccessChanged token) {
         node.change(AccessChange.newBuilder().setRevokeToken(token.getRevision()));
     }
@@ -76,7 +70,7 @@ class LongLivedTest {
         node.change(AccessChange.newBuilder().setGrant(Administrator.role(user, user + "/", rights)));
         node.change(AccessChange.newBuilder()
                 .setAddUser(UserChange.newBuilder().setName(user).addAddRoles(user)));
-        return node.client().token(token(user).getToken()).connect();
+        return node.client().token(node.token(user).getToken()).connect();
     }
 
     /** Connects a client whose calls soon fail without a session. The first session may take longer. */
@@ -111,7 +105,7 @@ class LongLivedTest {
 
     @Test
     void lateToken_passes_andARevokedFixedTokenIsFinal() throws Exception {
-        AccessChanged token = token("app");
+        AccessChanged token = node.token("root");
         Path file = Files.writeString(folder.resolve("late"), token.getToken());
         try (HoldfastClient other = node.client().connect();
                 LongLivedParts late = new LongLivedParts(impatient(node.client().tokenFile(file)), "late/");
@@ -123,7 +117,7 @@ class LongLivedTest {
             assertThat(late.cache.get("news")).isNull();
             late.change(other);
 
-            Files.writeString(file, token("app").getToken());
+            Files.writeString(file, node.token("root").getToken());
 
             late.assertResumed(null);
         }
@@ -131,7 +125,7 @@ class LongLivedTest {
 
     @Test
     void gapInTheHistory_endsOnlyTheWatch() throws Exception {
-        AccessChanged token = token("app");
+        AccessChanged token = node.token("root");
         Path file = Files.writeString(folder.resolve("gap"), token.getToken());
         try (HoldfastClient other = node.client().connect();
                 LongLivedParts parts =
@@ -144,7 +138,7 @@ class LongLivedTest {
             }
             dict.remove("large");
 
-            Files.writeString(file, token("app").getToken());
+            Files.writeString(file, node.token("root").getToken());
 
             parts.assertResumed(CompactedException.class);
         }
@@ -180,8 +174,9 @@ class LongLivedTest {
 
     @Test
     void deletion_isFinal() {
-        try (LongLivedParts parts = new LongLivedParts(node.client().connect(), "deleted/")) {
-            List.of("dict", "observed", "election").forEach(name -> parts.client.delete("deleted/" + name));
+        try (HoldfastClient other = node.client().connect();
+                LongLivedParts parts = new LongLivedParts(connectNewUser("deleted", ALL), "deleted/")) {
+            List.of("dict", "observed", "election").forEach(name -> other.delete("deleted/" + name));
             parts.assertEnded(ObjectDeletedException.class);
         }
     }

@@ -5,19 +5,19 @@ import static io.holdfast.testing.Administrator.PATIENCE;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
-import io.holdfast.client.TlsOptions;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.protocol.v1.BackupRequest;
+import io.holdfast.protocol.v1.NewToken;
+import io.holdfast.protocol.v1.UserChange;
 import io.holdfast.server.backup.BackupFile;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.node.LocalNodes;
 import io.holdfast.server.node.NewCluster;
 import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.remote.ClusterConnection;
-import io.holdfast.server.remote.TrialAccess;
-import io.holdfast.server.tls.TrialCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,19 +25,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A secure cluster of one node, which a restored or a new cluster can replace at the same address. */
+/** One node with authentication, which a restored or a new cluster can replace at the same address. */
 final class ReplaceableNode implements AutoCloseable {
     private final Path folder;
     private final ClusterConfig config;
     private final LocalNodes nodes = new LocalNodes();
+    private AdminLogin login = AdminLogin.NONE;
+    private String rootToken = "";
 
     ReplaceableNode(Path folder) {
         this.folder = folder;
-        this.config = TestConfig.make(1, Duration.ofSeconds(30), Duration.ofSeconds(3), folder, true);
+        this.config = TestConfig.make(1, Duration.ofSeconds(30), Duration.ofSeconds(3), folder, false);
     }
 
     private ClusterConnection admin() {
-        return ClusterConnection.to(config, TrialAccess.login(TestConfig.certificates(folder), "root"));
+        return ClusterConnection.to(config, login);
     }
 
     void start() throws NodeStartException {
@@ -45,10 +47,18 @@ final class ReplaceableNode implements AutoCloseable {
         var node = nodes.start(config.forNode("n1"));
         LongLivedParts.until(() -> !nodes.serving().isEmpty() && node.clusterVersion() == ClusterVersions.LATEST);
         if (isNew) {
-            try (ClusterConnection admin = admin()) {
-                TrialAccess.enable(admin);
-            }
+            login = AdminLogin.NONE;
+            change(AccessChange.newBuilder()
+                    .setAddUser(UserChange.newBuilder().setName("root").addAddCertificates("CN=root")));
+            rootToken = token("root").getToken();
+            change(AccessChange.newBuilder().setEnable(true));
+            login = login.with("Bearer " + rootToken);
         }
+    }
+
+    AccessChanged token(String user) {
+        return change(AccessChange.newBuilder()
+                .setAddToken(NewToken.newBuilder().setUser(user).setTtlMillis(3_600_000)));
     }
 
     void stop() {
@@ -85,15 +95,13 @@ final class ReplaceableNode implements AutoCloseable {
         }
     }
 
-    /** Returns a builder with the certificate of a user who may use all names. A token takes precedence. */
+    /** Returns a builder with a token of root. */
     HoldfastClientBuilder client() {
-        TrialCertificates files = TestConfig.certificates(folder);
         return HoldfastClient.builder()
                 .addresses(config.requireMember("n1").client().toString())
                 .ttl(Duration.ofSeconds(60))
                 .connectTimeout(PATIENCE)
-                .tls(TlsOptions.trusting(files.ca())
-                        .withCertificate(files.certificate(TrialAccess.USER), files.key(TrialAccess.USER)));
+                .token(rootToken);
     }
 
     @Override
