@@ -431,9 +431,12 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         return OptimisticAttempt.run(executor, attempts, function);
     }
 
-    /** Runs {@link #transact(Function)} on the callback executor, where it occupies a thread until it returns. */
+    /**
+     * Runs {@link #transact(Function)} on the callback executor, where it occupies a thread until it returns. The
+     * caller of this method owns the locks that the steps acquire.
+     */
     public <T extends @Nullable Object> CompletableFuture<T> transactAsync(Function<? super Attempt, T> function) {
-        return executor.callbacks().supplyAsync(() -> transact(function));
+        return OptimisticAttempt.runAsync(executor, function);
     }
 
     // ---- several locks ------------------------------------------------------------------------------

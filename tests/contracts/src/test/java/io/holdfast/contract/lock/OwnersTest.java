@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.contract.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.errors.WouldWaitException;
+import io.holdfast.client.lock.SharedRLock;
+import io.holdfast.client.queue.SharedQueue;
+import io.holdfast.client.watch.WatchHandle;
+import io.holdfast.contract.OtherThread;
+import io.holdfast.contract.SharedCluster;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that no thread of the client owns a hold. */
+class OwnersTest {
+    /** More tasks than the client has idle threads, so that some share one. */
+    private static final int TASKS = 2 * Runtime.getRuntime().availableProcessors() + 16;
+
+    @RegisterExtension
+    static final SharedCluster shared = new SharedCluster();
+
+    private final HoldfastClient client = shared.client();
+    private final SharedRLock lock = client.rlock(shared.name());
+    private final SharedDict<Object, Object> dict = client.dict(shared.name());
+
+    private boolean acquireAsStep() {
+        return client.transactAsync(attempt -> {
+                    attempt.then(lock.step().acquire());
+                    return true;
+                })
+                .join();
+    }
+
+    @Test
+    void stepOfTransactAsync_acquiresForTheCaller() {
+        acquireAsStep();
+
+        assertThat(lock.getHoldCount()).isOne();
+        try (OtherThread<Boolean> rival = OtherThread.calls(this::acquireAsStep)) {
+            assertThatThrownBy(rival::result).hasRootCauseInstanceOf(WouldWaitException.class);
+        }
+        lock.unlock();
+        assertThat(lock.isLocked()).isFalse();
+    }
+
+    @Test
+    void functionOfAnAsynchronousCall_isOneReentrantOwner() {
+        for (int i = 0; i < TASKS; i++) {
+            assertThat(dict.computeAsync("k", (key, old) -> lock.tryLock() && lock.tryLock()).join()).isEqualTo(i == 0);
+        }
+    }
+
+    @Test
+    void callThatIsCancelledBeforeItsStart_acquiresNothing() throws InterruptedException {
+        BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+        try (HoldfastClient paused = shared.cluster().connect(builder -> builder.callbackExecutor(tasks::add))) {
+            SharedRLock same = paused.rlock(lock.name());
+            assertThat(paused.transactAsync(attempt -> same.tryLock()).cancel(false)).isTrue();
+            CompletableFuture<Boolean> later = paused.transactAsync(attempt -> same.isLocked());
+            while (!later.isDone()) {
+                tasks.take().run();
+            }
+
+            assertThat(later).isCompletedWithValue(false);
+        }
+    }
+
+    @Test
+    void continuations_shareNoHold() throws InterruptedException {
+        SharedQueue<Object> queue = client.queue(shared.name());
+        BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
+        for (int i = 0; i < TASKS; i++) {
+            var unused = queue.takeAsync().thenRun(() -> admitted.add(lock.tryLock()));
+            queue.put("go");
+
+            assertThat(admitted.poll(1, TimeUnit.MINUTES)).isEqualTo(i == 0);
+        }
+    }
+
+    @Test
+    void callsOfAListener_shareNoHold() throws InterruptedException {
+        BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
+        CompletableFuture<Boolean> written = new CompletableFuture<>();
+        try (WatchHandle unused = dict.changes().listen(batch -> admitted.add(written.join() && lock.tryLock()))) {
+            for (int i = 0; i < TASKS; i++) {
+                dict.put("k", i);
+            }
+            written.complete(true);
+
+            for (int i = 0; i < TASKS; i++) {
+                assertThat(admitted.poll(1, TimeUnit.MINUTES)).isEqualTo(i == 0);
+            }
+        }
+    }
+}
