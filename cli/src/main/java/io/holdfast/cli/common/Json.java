@@ -18,8 +18,11 @@ import io.holdfast.protocol.text.Printable;
 import io.holdfast.protocol.text.Reals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +58,13 @@ public final class Json {
      */
     public static @Nullable Object read(String text) {
         try (JsonParser tokens = MAPPER.createParser(text)) {
-            while (tokens.nextToken() != null) {
-                if (tokens.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
-                    Reals.parse(tokens.getText());
+            if (tokens.nextToken() != null) {
+                Object value = value(tokens);
+                if (tokens.nextToken() == null) {
+                    return value;
                 }
             }
-            return MAPPER.readValue(text, Object.class);
+            return MAPPER.readValue(text, Object.class); // reports that there is no value, or a second one
         } catch (JsonProcessingException e) {
             String line = e.getLocation() == null || text.indexOf('\n') < 0
                     ? ""
@@ -70,6 +74,32 @@ public final class Json {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Reads the value that begins with the current token. The parser bounds the depth. */
+    private static @Nullable Object value(JsonParser tokens) throws IOException {
+        return switch (tokens.currentToken()) {
+            case START_OBJECT -> {
+                Map<String, @Nullable Object> map = new LinkedHashMap<>();
+                for (String name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
+                    tokens.nextToken();
+                    map.put(name, value(tokens));
+                }
+                yield map;
+            }
+            case START_ARRAY -> {
+                List<@Nullable Object> list = new ArrayList<>();
+                while (tokens.nextToken() != JsonToken.END_ARRAY) {
+                    list.add(value(tokens));
+                }
+                yield list;
+            }
+            case VALUE_NUMBER_FLOAT -> Reals.parse(tokens.getText());
+            case VALUE_NUMBER_INT -> tokens.getNumberValue();
+            case VALUE_TRUE, VALUE_FALSE -> tokens.getBooleanValue();
+            case VALUE_NULL -> null;
+            default -> tokens.getText();
+        };
     }
 
     /** Returns the beginning of a value in quotes, for a message. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,8 @@ final class DumpReader {
     private final List<Postponed> postponed = new ArrayList<>();
     private long postponedCharacters;
     private @Nullable Target current;
+    private Object lastJson = Map.of();
+    private Parameters lastParameters = Parameters.getDefaultInstance();
     private long line;
     private long containers;
     private boolean needsEnd;
@@ -175,13 +178,23 @@ final class DumpReader {
         return known != null ? known : new Target(label, kept, line, pass.open(label, parameters, ttl));
     }
 
-    private Parameters parameters(Fields fields) {
-        Parameters.Builder parameters = Parameters.newBuilder();
-        try {
-            JsonFormat.parser().merge(Json.write(fields.take("parameters")), parameters);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the parameters are wrong: " + e.getMessage(), e);
+    /** Parses parameters. That is slow, and neighbouring objects mostly have the same ones. */
+    private Parameters parse(@Nullable Object json) {
+        if (!lastJson.equals(json)) {
+            Parameters.Builder parameters = Parameters.newBuilder();
+            try {
+                JsonFormat.parser().merge(Json.write(json), parameters);
+            } catch (InvalidProtocolBufferException e) {
+                throw new IllegalArgumentException("the parameters are wrong: " + e.getMessage(), e);
+            }
+            lastJson = Objects.requireNonNull(json);
+            lastParameters = parameters.build();
         }
+        return lastParameters;
+    }
+
+    private Parameters parameters(Fields fields) {
+        Parameters.Builder parameters = parse(fields.take("parameters")).toBuilder();
         if (parameters.hasCondition()) {
             parameters.getConditionBuilder().setLock(id(fields.text("lock")));
         }

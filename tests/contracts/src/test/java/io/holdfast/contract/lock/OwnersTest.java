@@ -53,8 +53,11 @@ class OwnersTest {
 
     @Test
     void functionOfAnAsynchronousCall_isOneReentrantOwner() {
+        SharedRLock same = client.rlock(lock.name());
         for (int i = 0; i < TASKS; i++) {
-            assertThat(dict.computeAsync("k", (key, old) -> lock.tryLock() && lock.tryLock()).join()).isEqualTo(i == 0);
+            assertThat(dict.computeAsync("k", (key, old) -> lock.tryLock() && same.tryLock())
+                            .join())
+                    .isEqualTo(i == 0);
         }
     }
 
@@ -63,7 +66,8 @@ class OwnersTest {
         BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
         try (HoldfastClient paused = shared.cluster().connect(builder -> builder.callbackExecutor(tasks::add))) {
             SharedRLock same = paused.rlock(lock.name());
-            assertThat(paused.transactAsync(attempt -> same.tryLock()).cancel(false)).isTrue();
+            assertThat(paused.transactAsync(attempt -> same.tryLock()).cancel(false))
+                    .isTrue();
             CompletableFuture<Boolean> later = paused.transactAsync(attempt -> same.isLocked());
             while (!later.isDone()) {
                 tasks.take().run();
@@ -89,7 +93,8 @@ class OwnersTest {
     void callsOfAListener_shareNoHold() throws InterruptedException {
         BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
         CompletableFuture<Boolean> written = new CompletableFuture<>();
-        try (WatchHandle unused = dict.changes().listen(batch -> admitted.add(written.join() && lock.tryLock()))) {
+        WatchHandle watch = dict.changes().listen(batch -> admitted.add(written.join() && lock.tryLock()));
+        try (watch) {
             for (int i = 0; i < TASKS; i++) {
                 dict.put("k", i);
             }
