@@ -61,13 +61,16 @@ public final class DevCommand extends Subcommand {
         if (privateFolder != null && data != null) {
             throw usage("a private node does not sync its data, so it takes no --data");
         }
+        if (privateFolder != null) {
+            StdinWatch.haltAtEnd();
+            new PrivateNode(privateFolder).preload();
+        }
         Path folder = data != null ? data : temporaryFolder();
         try {
             ClusterConfig cluster = ConfigReader.singleNode(port(0), port(RAFT_OFFSET), port(HTTP_OFFSET), folder);
             new NodeLog().apply(cluster.logging());
             NodeConfig config = cluster.forNode("n1");
             if (privateFolder != null) {
-                StdinWatch.haltAtEnd();
                 config = new PrivateNode(privateFolder).configure(config);
             }
             serve(config, () -> cleanUp(folder));

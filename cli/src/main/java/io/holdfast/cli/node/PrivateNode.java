@@ -5,14 +5,17 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.tls.CertificateAuthority;
+import io.holdfast.statemachine.store.RocksLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The node of a Python program without a cluster. That program unpickles the values, so each port requires a
@@ -20,6 +23,20 @@ import java.util.Optional;
  */
 record PrivateNode(Path folder) {
     private static final Duration VALIDITY = Duration.ofDays(3_000);
+
+    /** Loads RocksDB and TLS on another thread, which makes up for the time that the certificate takes. */
+    void preload() {
+        Thread thread = new Thread(() -> {
+            try {
+                RocksLibrary.load(folder.resolve("library"));
+                SSLContext.getDefault().createSSLEngine();
+            } catch (IOException | GeneralSecurityException e) {
+                // The start of the node reports the failure.
+            }
+        }, "preload");
+        thread.setDaemon(true);
+        thread.start();
+    }
 
     /** Creates one certificate for the node and its clients, and returns a configuration that requires it. */
     NodeConfig configure(NodeConfig plain) throws IOException {
