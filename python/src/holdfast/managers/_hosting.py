@@ -62,8 +62,10 @@ def server_of(manager: Any, standard: Any) -> Any:
 
     def serve_forever() -> None:
         """Blocks until Ctrl-C or `stop_event`. Then shuts the manager down, and raises SystemExit."""
-        with manager, suppress(KeyboardInterrupt, SystemExit):
-            serve()
+        with manager:
+            with suppress(KeyboardInterrupt, SystemExit):
+                serve()
+            server.listener.accept = sys.exit  # the standard thread would retry a closed listener without a pause
         sys.exit(0)
 
     server.serve_forever, server.listener.close = serve_forever, manager.shutdown

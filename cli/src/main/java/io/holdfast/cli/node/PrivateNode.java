@@ -26,14 +26,16 @@ record PrivateNode(Path folder) {
 
     /** Loads RocksDB and TLS on another thread, which makes up for the time that the certificate takes. */
     void preload() {
-        Thread thread = new Thread(() -> {
-            try {
-                RocksLibrary.load(folder.resolve("library"));
-                SSLContext.getDefault().createSSLEngine();
-            } catch (IOException | GeneralSecurityException e) {
-                // The start of the node reports the failure.
-            }
-        }, "preload");
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        RocksLibrary.load(folder.resolve("library"));
+                        SSLContext.getDefault().createSSLEngine();
+                    } catch (IOException | GeneralSecurityException e) {
+                        // The start of the node reports the failure.
+                    }
+                },
+                "preload");
         thread.setDaemon(true);
         thread.start();
     }
