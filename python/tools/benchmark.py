@@ -12,7 +12,6 @@ import functools
 import multiprocessing
 import os
 import platform
-import statistics
 import subprocess
 import time
 import uuid
@@ -22,7 +21,9 @@ from multiprocessing.managers import SyncManager
 from pathlib import Path
 from typing import Any
 
+import goals
 import google.protobuf
+from tables import row, spread
 
 import holdfast
 import holdfast.managers
@@ -127,14 +128,6 @@ class Bench:
         return rates
 
 
-def spread(values: list[float], form: str) -> str:
-    return f"{statistics.median(values):{form}} ({min(values):{form}} to {max(values):{form}})"
-
-
-def row(*cells: object) -> None:
-    print("|", " | ".join(map(str, cells)), "|", flush=True)
-
-
 def beside_java(bench: Bench, rounds: int, seconds: float) -> None:
     rates = bench.measure([(system, call, 1) for call in CALLS for system in ("Java", "Client")], rounds, seconds)
     print("\n| mean time, one caller | Java, ms | Python, ms | Python / Java |\n|---|---|---|---|")
@@ -166,11 +159,18 @@ def main() -> None:
     parser.add_argument("--warmup", type=positive, default=40, help="seconds of warm-up for the JVMs (default: 40)")
     parser.add_argument("--window", type=positive, default=0.4, help="seconds of each measurement (default: 0.4)")
     parser.add_argument("--rounds", type=int, default=5, help="windows for each case (default: 5)")
+    parser.add_argument("--goals", action="store_true", help="measures only the costs with a goal, without a warm-up")
     options = parser.parse_args()
     if options.rounds < 1:
         parser.error("--rounds must be at least 1")
     print(f"Python {platform.python_version()}, protobuf {google.protobuf.__version__}, {os.cpu_count()} processors.")
     print(f"Values of {len(VALUE)} bytes. Median and range of {options.rounds} windows of {options.window} s.")
+    if not options.goals:
+        compare_rates(options)
+    goals.measure(options.connect, options.rounds, options.window)
+
+
+def compare_rates(options: argparse.Namespace) -> None:
     with contextlib.ExitStack() as stack:
         bench = Bench(stack, options.connect)
         warmups = [(call, callers) for callers in (16, 1) for call in ("BULK", *CALLS)]
