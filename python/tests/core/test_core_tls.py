@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
+import importlib.util
 import multiprocessing
 import subprocess
+import sys
 from contextlib import closing
 
 import pytest
@@ -46,6 +48,16 @@ def test_tls_passes_a_relay(secure, connect):
     link, relayed = connect(secure.endpoints, **secure.login), Route(secure.endpoints, secure.endpoints)
     link.keeper.search.next = lambda now: relayed
     assert link.connect().id
+
+
+@pytest.mark.parametrize(("library", "patch"), [("gevent.monkey", "patch_all"), ("eventlet", "monkey_patch")])
+def test_tls_works_after_a_patch_that_follows_the_import(secure, library, patch):
+    if not importlib.util.find_spec(library.partition(".")[0]):
+        pytest.skip(f"needs {library}")
+    login = {name: str(file) for name, file in secure.login.items()}
+    program = f"from holdfast import Client; import {library}; {library}.{patch}(); "
+    program += f"Client({secure.endpoints!r}, connect_timeout=60, **{login}).objects()"
+    subprocess.run([sys.executable, "-c", program], check=True)
 
 
 def test_password(secure, connect):

@@ -80,8 +80,7 @@ class Keeper:
         elif self._bell:
             self._wake()
         for thread in self._threads:
-            if thread.ident != threading.get_ident():
-                thread.join(self.close_by + 0.5 - time.monotonic())
+            threads.join(thread, self.close_by + 0.5 - time.monotonic())
         self._shield.spent.clear()
         deadline = min(self.close_by, time.monotonic()) + 0.5
         for _, lane in self.listeners.copy():

@@ -57,6 +57,7 @@ def start(name: str, function: Callable[[], object]) -> threading.Thread:
             stop_if_inherited()
             contextvars.Context().run(function)
         finally:
+            stop_if_inherited()  # `threading` has forgotten this thread, and would fail at its end
             _greenlets.pop(current, None)
 
     def host() -> None:
@@ -71,6 +72,16 @@ def start(name: str, function: Callable[[], object]) -> threading.Thread:
     else:
         thread.start()
     return thread
+
+
+def join(thread: threading.Thread, seconds: float) -> None:
+    """Waits for the end of another thread. A patched `join` fails for one that belongs to another hub."""
+    if thread.ident == threading.get_ident():
+        return
+    if green():
+        wait_until(lambda: thread not in threading.enumerate() or not thread.is_alive(), seconds)
+    else:
+        thread.join(seconds)
 
 
 def stop_if_inherited() -> None:
