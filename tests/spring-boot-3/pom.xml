@@ -93,6 +93,7 @@
         <configuration>
           <testExcludes>
             <exclude>**/DistributedLockIT.java</exclude>
+            <exclude>**/LongLivedIT.java</exclude>
           </testExcludes>
         </configuration>
       </plugin>

@@ -44,6 +44,12 @@
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
       <artifactId>holdfast-test-cluster</artifactId>
       <scope>test</scope>
     </dependency>

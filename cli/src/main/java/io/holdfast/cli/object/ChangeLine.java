@@ -6,6 +6,7 @@ import io.holdfast.client.codec.EncodedValue;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.watch.Change;
+import io.holdfast.client.watch.WatchPosition;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -17,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  * a field.
  *
  * @param more whether further changes of the same batch follow
+ * @param cluster the id of the cluster
  */
-record ChangeLine(Change<?, ?> change, boolean more) {
+record ChangeLine(Change<?, ?> change, boolean more, String cluster) {
 
     /** Returns the fields for {@link Json#write}. */
     Map<String, @Nullable Object> data() {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("revision", change.revision());
+        fields.put("position", position());
         fields.put("more", more);
         fields.put("type", word(change.type()));
         fields.put("name", change.name());
@@ -72,10 +75,14 @@ record ChangeLine(Change<?, ?> change, boolean more) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    @Override
-    public String toString() {
+    private String position() {
+        return new WatchPosition(cluster, change.revision()).toString();
+    }
+
+    /** Returns the text form, which begins with the position or the revision. */
+    String text(boolean hasPosition) {
         StringBuilder line = new StringBuilder()
-                .append(change.revision())
+                .append(hasPosition ? position() : Long.toString(change.revision()))
                 .append(more ? "+ " : " ")
                 .append(word(change.type()))
                 .append(' ')

@@ -6,6 +6,7 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.election.ElectionOptions;
 import io.holdfast.client.election.Leadership;
 import io.holdfast.client.election.SharedElection;
+import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.inspect.ObjectInfo;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,15 +54,13 @@ public final class ElectCommand extends ProgramSubcommand {
     private List<String> command = new ArrayList<>();
 
     @Override
+    Duration timeout() {
+        return timeout;
+    }
+
+    @Override
     int run(HoldfastClient client) throws InterruptedException {
-        Optional<ObjectInfo> found = find(client);
-        SharedElection<Object> election = found.isPresent() && lockDelay == null
-                ? election(client, found.get())
-                : open(client, lockDelay != null ? lockDelay : ElectionOptions.DEFAULT.lockDelay());
-        if (found.isEmpty()) {
-            reportCreated("election");
-        }
-        try (Leadership<Object> term = election.tryCampaign(value, timeout)) {
+        try (Leadership<Object> term = resumption(client).await(() -> campaign(client))) {
             if (term == null) {
                 return timedOut("'" + name + "' was not won in time; 'inspect' shows its leader");
             }
@@ -73,6 +72,24 @@ public final class ElectCommand extends ProgramSubcommand {
             warn("the term in '" + name + "' has ended while its command ran; the session is " + client.state());
             return ExitCode.LOCK_LOST;
         }
+    }
+
+    private Resumption.Wait<Leadership<Object>> campaign(HoldfastClient client) {
+        Optional<ObjectInfo> found = find(client);
+        SharedElection<Object> election = found.isPresent() && lockDelay == null
+                ? election(client, found.get())
+                : open(client, lockDelay != null ? lockDelay : ElectionOptions.DEFAULT.lockDelay());
+        if (found.isEmpty()) {
+            reportCreated("election");
+        }
+        return time -> {
+            Leadership<Object> term = election.tryCampaign(value, time);
+            if (term != null && !term.isLeader()) {
+                term.close();
+                throw new SessionLostException("The term has ended before the command could start.");
+            }
+            return term;
+        };
     }
 
     private SharedElection<Object> open(HoldfastClient client, Duration delay) {

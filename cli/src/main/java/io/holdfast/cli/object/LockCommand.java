@@ -5,6 +5,7 @@ import io.holdfast.cli.common.ExitCode;
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.HoldfastException;
+import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.LockInfo;
 import io.holdfast.client.lock.SharedMutex;
@@ -33,6 +34,8 @@ import picocli.CommandLine.Parameters;
 public final class LockCommand extends ProgramSubcommand {
     /** Time between two checks for a forced release, which the cluster does not report to the holder. */
     private static final long CHECK_MILLIS = 500;
+
+    private static final long SUSPENDED_CHECK_MILLIS = 20;
 
     @Option(
             names = "--lock-key",
@@ -67,10 +70,17 @@ public final class LockCommand extends ProgramSubcommand {
     private List<String> command = new ArrayList<>();
 
     @Override
+    Duration timeout() {
+        return timeout;
+    }
+
+    @Override
     int run(HoldfastClient client) throws InterruptedException {
         checkOptions();
-        SharedMutex lock = open(client);
-        LockHandle held = (lease == null ? lock : lock.withLease(lease)).tryAcquire(timeout);
+        LockHandle held = resumption(client).await(() -> {
+            SharedMutex lock = lease == null ? open(client) : open(client).withLease(lease);
+            return time -> acquire(client, lock, time);
+        });
         if (held == null) {
             return timedOut("'" + label() + "' was not granted in time; 'inspect' shows its holder");
         }
@@ -86,6 +96,24 @@ public final class LockCommand extends ProgramSubcommand {
         }
         warn("the lock '" + label() + "' may have been lost while its command ran: " + lost.join());
         return ExitCode.LOCK_LOST;
+    }
+
+    /** Waits for a grant, and for the end of a suspension, in which the program must not start. */
+    private static @Nullable LockHandle acquire(HoldfastClient client, SharedMutex lock, Duration time)
+            throws InterruptedException {
+        LockHandle held = lock.tryAcquire(time);
+        if (held == null) {
+            return null;
+        }
+        long session = client.sessionId();
+        while (client.state() == ConnectionState.SUSPENDED) {
+            Thread.sleep(SUSPENDED_CHECK_MILLIS);
+        }
+        if (client.state() == ConnectionState.LOST || client.sessionId() != session) {
+            CompletableFuture<?> unused = held.releaseAsync(); // a lock without an owner outlives the session
+            throw new SessionLostException("The session was lost before the command could start.");
+        }
+        return held;
     }
 
     private void checkOptions() {

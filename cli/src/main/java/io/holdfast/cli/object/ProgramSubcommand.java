@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Command that runs a program only while it holds something. */
-abstract class ProgramSubcommand extends ObjectSubcommand {
+abstract class ProgramSubcommand extends LongLivedSubcommand {
     @Option(
             names = "--kill-after",
             paramLabel = "DURATION",
@@ -24,14 +24,7 @@ abstract class ProgramSubcommand extends ObjectSubcommand {
     /** Lets a shutdown interrupt the command, which then stops the program, releases its hold and ends its session. */
     @Override
     public Integer call() {
-        Thread caller = Thread.currentThread();
-        CompletableFuture<Boolean> ended = new CompletableFuture<>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            if (!ended.isDone()) {
-                caller.interrupt();
-                ended.join();
-            }
-        }));
+        CompletableFuture<Boolean> ended = interruptAtShutdown();
         SignalRelay relay = new SignalRelay(killAfter, this::warn);
         signals = relay;
         try (relay) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -21,9 +22,10 @@ import picocli.CommandLine.Parameters;
         showEndOfOptionsDelimiterInUsageHelp = true,
         description = {
             "Keeps an entry in a dict until this command ends, and writes it again after a lost session. Creates the dict if necessary.",
-            "With a COMMAND, it runs that program, passes signals on to it, and ends with its exit code. Otherwise it runs until SIGINT or SIGTERM."
+            "With a COMMAND, it runs that program, passes signals on to it, and ends with its exit code. Otherwise it runs until SIGINT or SIGTERM.",
+            "If the entry can never be written again, it stops the program and ends with 1."
         })
-public final class RegisterCommand extends ObjectSubcommand {
+public final class RegisterCommand extends LongLivedSubcommand {
     /** Time between SIGTERM and SIGKILL for the program. */
     private static final Duration KILL_AFTER = Duration.ofSeconds(10);
 
@@ -42,14 +44,7 @@ public final class RegisterCommand extends ObjectSubcommand {
     /** Lets a shutdown interrupt the command, which then stops the program and ends its session. */
     @Override
     public Integer call() {
-        Thread caller = Thread.currentThread();
-        CompletableFuture<Boolean> ended = new CompletableFuture<>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            if (!ended.isDone()) {
-                caller.interrupt();
-                ended.join();
-            }
-        }));
+        CompletableFuture<Boolean> ended = interruptAtShutdown();
         try {
             return super.call();
         } catch (InterruptedException e) {
@@ -60,25 +55,48 @@ public final class RegisterCommand extends ObjectSubcommand {
     }
 
     @Override
+    Duration timeout() {
+        return FOREVER;
+    }
+
+    @Override
     int run(HoldfastClient client) throws InterruptedException {
         Object content = values.value(values.text(value)); // first, so that a wrong value creates no dict
-        boolean isNew = find(client).isEmpty();
-        Registration unused = dict(client).register(key, content); // the end of the session removes the entry
-        if (isNew) {
-            reportCreated("dict");
-        }
+        Registration entry = Objects.requireNonNull(resumption(client).start(() -> register(client, content)));
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        CountDownLatch failed = new CountDownLatch(1);
+        entry.lifecycle().onFailure(cause -> {
+            failure.complete(cause);
+            failed.countDown();
+        });
         if (command.isEmpty()) {
             print("registered", Map.of("name", name, "key", key));
-            new CountDownLatch(1).await();
+            failed.await();
+            return ended(failure.join());
         }
         try (SignalRelay signals = new SignalRelay(KILL_AFTER, this::warn)) {
             int code = signals.start(new ProcessBuilder(command).inheritIO())
-                    .await(new CompletableFuture<>())
-                    .orElseThrow();
+                    .await(failure)
+                    .orElseGet(() -> ended(failure.join()));
             return signals.exitCode().orElse(code);
         } catch (IOException e) {
             warn(String.valueOf(e.getMessage()));
             return ExitCode.NOT_STARTED;
         }
+    }
+
+    /** Writes the entry. The end of the session removes it. */
+    private Registration register(HoldfastClient client, Object content) {
+        boolean isNew = find(client).isEmpty();
+        Registration entry = dict(client).register(key, content);
+        if (isNew) {
+            reportCreated("dict");
+        }
+        return entry;
+    }
+
+    private int ended(Throwable cause) {
+        warn("the registration of '" + key + "' in '" + name + "' has ended: " + cause.getMessage());
+        return ExitCode.FAILED;
     }
 }

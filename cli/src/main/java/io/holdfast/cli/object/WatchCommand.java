@@ -7,10 +7,12 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.queue.QueueInfo;
+import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.watch.Change;
 import io.holdfast.client.watch.ChangeBatch;
 import io.holdfast.client.watch.Changes;
 import io.holdfast.client.watch.Watch;
+import io.holdfast.client.watch.WatchPosition;
 import io.holdfast.protocol.v1.Reference;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.server.remote.CommandFailedException;
@@ -19,6 +21,7 @@ import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,9 +32,9 @@ import picocli.CommandLine.Option;
         description = {
             "Waits until an event is set, a latch opens, or all items of a queue are finished.",
             "A new name becomes an event.",
-            "With --changes, --prefix, --names, --after or --count, prints each change of any object as a line."
+            "With --changes, --prefix, --names, --after, --after-position, --positions or --count, prints each change of any object as a line."
         })
-public final class WatchCommand extends ObjectSubcommand {
+public final class WatchCommand extends LongLivedSubcommand {
     private static final String NEEDED = "an event, a latch or a queue; --changes prints the changes of any object";
 
     @Option(
@@ -59,10 +62,24 @@ public final class WatchCommand extends ObjectSubcommand {
     private @Nullable Long after;
 
     @Option(
+            names = "--after-position",
+            paramLabel = "POSITION",
+            description = "Prints the changes after this REVISION@CLUSTER, and fails in another cluster.")
+    private @Nullable String afterPosition;
+
+    @Option(
+            names = "--positions",
+            description =
+                    "Begins each line of text with a position instead of a revision. Store that for --after-position.")
+    private boolean printsPositions;
+
+    @Option(
             names = "--count",
             paramLabel = "N",
             description = "Ends after the batch that has the N-th change. Default: no limit.")
     private @Nullable Long count;
+
+    private UnaryOperator<Changes<?, ?>> start = UnaryOperator.identity();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -72,28 +89,69 @@ public final class WatchCommand extends ObjectSubcommand {
         if ((count != null && count < 1) || (after != null && after < 0)) {
             throw usage("--count must be positive, and --after must not be negative");
         }
+        start = parseStart();
         return super.call();
     }
 
     @Override
+    Duration timeout() {
+        return timeout;
+    }
+
+    @Override
     int run(HoldfastClient client) throws InterruptedException {
-        if (printsChanges || isNamePrefix || keyPrefix != null || after != null || count != null) {
-            Changes<?, ?> changes = changes(client);
-            try (Watch<?, ?> watch = (after == null ? changes : changes.after(after)).watch()) {
-                return printChanges(watch);
+        Resumption resumption = resumption(client);
+        if (printsChanges
+                || printsPositions
+                || isNamePrefix
+                || keyPrefix != null
+                || after != null
+                || afterPosition != null
+                || count != null) {
+            try (Watch<?, ?> watch =
+                    resumption.start(() -> start.apply(changes(client)).watch())) {
+                return watch == null
+                        ? timedOut("the watch of '" + name + "' has not begun in time")
+                        : printChanges(watch);
             } catch (UnsupportedOperationException e) {
                 throw new CommandFailedException(String.valueOf(e.getMessage()), e);
             }
         }
+        return resumption.await(() -> open(client)) != null
+                ? print("", Map.of("name", name))
+                : timedOut("the wait for '" + name + "' has timed out");
+    }
+
+    private Resumption.Wait<ObjectInfo> open(HoldfastClient client) {
         ObjectInfo found = find(client)
                 .orElseGet(() -> created("event", client.event(name)).inspect());
-        boolean happened = switch (found.object().kind()) {
-            case QUEUE ->
-                client.queue(name, Object.class, ((QueueInfo) found).options()).join(timeout);
-            case CONDITION -> throw wrongKind(found, NEEDED); // its wait needs the lock
-            default -> await(client, found);
-        };
-        return happened ? print("", Map.of("name", name)) : timedOut("the wait for '" + name + "' has timed out");
+        if (found instanceof QueueInfo info) {
+            SharedQueue<Object> queue = client.queue(name, Object.class, info.options());
+            return time -> queue.join(time) ? found : null;
+        }
+        if (found.object().kind() == ObjectKind.CONDITION) {
+            throw wrongKind(found, NEEDED); // its wait needs the lock
+        }
+        return time -> await(client, found, time) ? found : null;
+    }
+
+    private UnaryOperator<Changes<?, ?>> parseStart() {
+        if (afterPosition == null) {
+            return changes -> after == null ? changes : changes.after(after);
+        }
+        if (after != null) {
+            throw usage("--after and --after-position both select the start; use one of them");
+        }
+        try {
+            WatchPosition position = WatchPosition.parse(afterPosition);
+            return changes -> changes.after(position);
+        } catch (IllegalArgumentException e) {
+            throw usage("--after-position: " + e.getMessage());
+        }
+    }
+
+    private String progress(Watch<?, ?> watch) {
+        return printsPositions ? "position " + watch.position() : "revision " + watch.revision();
     }
 
     private Changes<?, ?> changes(HoldfastClient client) {
@@ -108,24 +166,25 @@ public final class WatchCommand extends ObjectSubcommand {
     }
 
     private int printChanges(Watch<?, ?> watch) throws InterruptedException {
-        warn("watching after revision " + watch.revision());
+        warn("watching after " + progress(watch));
+        String cluster = watch.position().clusterId();
         long begun = System.nanoTime();
         for (long printed = 0; count == null || printed < count; ) {
             Duration left = timeout.minusNanos(System.nanoTime() - begun);
             ChangeBatch<?, ?> batch = left.isNegative() ? null : watch.poll(left);
             if (batch == null) {
-                return timedOut("the watch of '" + name + "' has timed out at revision " + watch.revision());
+                return timedOut("the watch of '" + name + "' has timed out at " + progress(watch));
             }
             for (Iterator<? extends Change<?, ?>> changes = batch.iterator(); changes.hasNext(); printed++) {
-                ChangeLine line = new ChangeLine(changes.next(), changes.hasNext());
-                print(line, line.data());
+                ChangeLine line = new ChangeLine(changes.next(), changes.hasNext(), cluster);
+                print(line.text(printsPositions), line.data());
             }
         }
         return ExitCode.OK;
     }
 
     /** Waits for an object of any kind that has the method {@code boolean await(Duration)}. */
-    private boolean await(HoldfastClient client, ObjectInfo found) throws InterruptedException {
+    private boolean await(HoldfastClient client, ObjectInfo found, Duration time) throws InterruptedException {
         Value reference = Value.newBuilder()
                 .setReference(Reference.newBuilder().setObject(found.object().id()))
                 .build();
@@ -133,7 +192,7 @@ public final class WatchCommand extends ObjectSubcommand {
         try {
             MethodType type = MethodType.methodType(boolean.class, Duration.class);
             return (boolean)
-                    MethodHandles.publicLookup().bind(object, "await", type).invoke(timeout);
+                    MethodHandles.publicLookup().bind(object, "await", type).invoke(time);
         } catch (NoSuchMethodException e) {
             throw wrongKind(found, NEEDED);
         } catch (InterruptedException | RuntimeException | Error e) {

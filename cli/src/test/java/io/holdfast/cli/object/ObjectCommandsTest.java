@@ -99,6 +99,9 @@ class ObjectCommandsTest {
         assertThat(run("watch w/ --names --count 1 --after " + names)).contains("put \"w/map\"");
         play("""
                 watch w/map --changes --timeout 0s | 75
+                watch w/map --after-position 7 | 2 holdfast: --after-position:
+                watch w/map --after-position 7@a --after 7 | 2 holdfast: --after and --after-position
+                watch w/map --connect-timeout 0s | 2 holdfast: --connect-timeout must be positive
                 watch w/map --after 0              | 1 holdfast: The cluster has the changes
                 watch w/map --names --prefix a     | 2
                 """);

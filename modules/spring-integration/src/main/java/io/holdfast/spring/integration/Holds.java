@@ -6,7 +6,6 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.ObjectDeletedException;
-import io.holdfast.client.errors.PermissionDeniedException;
 import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.client.errors.SessionLostException;
 import io.holdfast.client.lock.LockHandle;
@@ -179,7 +178,7 @@ final class Holds {
     private static CompletableFuture<?> giveBack(LockHandle handle) {
         return handle.releaseAsync().whenComplete((nothing, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause instanceof PermissionDeniedException || cause instanceof ResourceExhaustedException) {
+            if (cause instanceof ResourceExhaustedException) {
                 CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
                     CompletableFuture<?> unused = giveBack(handle);
                 });
