@@ -38,7 +38,7 @@ final class ContainerWriter {
     /** The index from which all cells are zero. Such cells are not written, because they would then take room. */
     private long zeroFrom;
 
-    /** Whether a command in flight may be sent again in halves. Later entries must not overtake it. */
+    /** True if a command in flight may be sent again in halves. Later entries must not overtake it. */
     private boolean maySplit;
 
     ContainerWriter(RawSession requests, Window window, Target container, boolean mayExpire, long line) {

@@ -20,7 +20,7 @@ public interface Lifecycle {
         ACTIVE,
         /** The client tries again until the {@linkplain #cause cause} has passed. */
         RESUMING,
-        /** It was closed, or has failed for good. A watch still delivers the batches that it has received. */
+        /** The part was closed, or has failed for good. A watch still delivers the batches that it has received. */
         ENDED
     }
 

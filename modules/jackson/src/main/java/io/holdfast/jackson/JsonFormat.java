@@ -24,7 +24,7 @@ final class JsonFormat<T> implements OpaqueFormat<T> {
     private static final JsonMapper SORTING =
             MAPPER.rebuild().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
-    /** Whether a class has had its warning. Programs may create a codec for each call. */
+    /** True for a class that has had its warning. Programs may create a codec for each call. */
     private static final ClassValue<AtomicBoolean> WARNED = new ClassValue<>() {
         @Override
         protected AtomicBoolean computeValue(Class<?> type) {

@@ -13,7 +13,7 @@ public record MemoryBudget(long bytes, boolean isStated) {
     public static final MemoryBudget DEFAULT = new MemoryBudget(1L << 30, false);
 
     private static final String VARIABLE = "HOLDFAST_MEMORY";
-    private static final String HEAP = "holdfast.heap";
+    private static final String HEAP = "holdfast.node-heap";
     private static final long MIB = 1 << 20;
     private static final long MIN_BYTES = 512 * MIB;
     private static final long MAX_BYTES = 1L << 40;
