@@ -126,11 +126,11 @@ public final class Json {
         } else if (data instanceof Collection<?> collection) {
             write(collection.iterator(), out);
         } else if (data instanceof Entries object) {
+            FieldNames names = new FieldNames();
             String separator = "";
             out.accept("{");
             for (Map.Entry<?, ?> entry : object.entries()) {
-                out.accept(
-                        separator + single(entry.getKey() instanceof String key ? key : write(entry.getKey())) + ":");
+                out.accept(separator + single(names.of(entry.getKey())) + ":");
                 write(entry.getValue(), out);
                 separator = ",";
             }

@@ -19,6 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonTest {
     @Test
+    void keysWithTheSameText_getDifferentNames() {
+        Json.Entries entries =
+                new Json.Entries(List.of(Map.entry(1L, "a"), Map.entry("1", "b"), Map.entry("1#2", "c")));
+
+        assertThat(Json.read(Json.write(entries))).isEqualTo(Map.of("1", "a", "1#2", "b", "1#2#2", "c"));
+    }
+
+    @Test
     void anyDouble_isReadAsProgramsPrintIt() {
         new Random(1)
                 .longs(1_000)
