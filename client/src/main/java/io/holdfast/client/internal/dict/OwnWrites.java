@@ -55,7 +55,14 @@ final class OwnWrites {
     private void completed(Command command, @Nullable Reply reply, long revision) {
         if (command.hasDict()) {
             for (Cache cache : caches.getOrDefault(command.getDict().getObject(), List.of())) {
-                cache.state().written(revision, reply != null && changes(command.getDict(), reply, cache.state()));
+                cache.state()
+                        .written(
+                                revision,
+                                reply != null
+                                        && changes(
+                                                command.getDict(),
+                                                reply,
+                                                cache.state().isKnownEmpty()));
             }
         } else if (command.hasTransaction() && reply != null) {
             Transaction transaction = command.getTransaction();
@@ -75,12 +82,13 @@ final class OwnWrites {
         }
     }
 
-    /** Returns whether the cache lacks the effect of a command until its events arrive. */
-    private static boolean changes(DictCommand command, Reply reply, CacheState<?, ?> cache) {
+    /** Returns whether a command may have changed the dict. A step that discards its result has an empty reply. */
+    static boolean changes(DictCommand command, Reply reply, boolean isKnownEmpty) {
         return switch (command.getOperationCase()) {
-            case PUT_IF_ABSENT, REMOVE, REPLACE, POP_ITEM -> reply.getDict().getDone();
+            case PUT_IF_ABSENT, REMOVE, REPLACE, POP_ITEM ->
+                !reply.hasDict() || reply.getDict().getDone();
             case UPDATE -> command.getUpdate().getEntriesCount() > 0;
-            case CLEAR -> !cache.isKnownEmpty();
+            case CLEAR -> !isKnownEmpty;
             default -> true;
         };
     }
