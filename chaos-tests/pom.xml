@@ -96,6 +96,10 @@
         <directory>../statemachine/src/main/java</directory>
         <targetPath>node-sources</targetPath>
       </resource>
+      <resource>
+        <directory>../client/src/main/java</directory>
+        <targetPath>node-sources</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** Command {@code chaos redgate}. */
 @Command(
         name = "redgate",
-        description = "Plants a bug in the nodes, and passes only if the expected rule detects it.",
+        description = "Plants a bug in the nodes or the client, and passes only if the expected rule detects it.",
         mixinStandardHelpOptions = true)
 final class RedGateCommand implements Callable<Integer> {
 

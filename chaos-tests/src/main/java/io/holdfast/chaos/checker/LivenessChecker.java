@@ -6,6 +6,7 @@ import io.holdfast.chaos.history.Operation;
 import io.holdfast.chaos.history.RunKeys;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks that nothing hangs. Workloads wait without a timeout only where the wait must end. */
@@ -23,18 +24,20 @@ public final class LivenessChecker implements Checker {
     @Override
     public void check(History history, Findings findings) {
         history.of(RunKeys.STALL).forEach(stall -> findings.require(false, "The cluster made no progress.", stall));
+        Predicate<Operation> hangs = hangs(history);
+        for (Operation call : history.calls()) {
+            findings.require(!hangs.test(call), "A call hangs while the cluster is healthy.", call);
+        }
+    }
+
+    /** Returns the test of whether a call has exceeded the bound without a fault. */
+    static Predicate<Operation> hangs(History history) {
         List<Operation> disturbances = Select.sorted(
                 Stream.of(RunKeys.FAULT, RunKeys.RECOVERY)
                         .flatMap(key -> history.of(key).stream())
                         .toList(),
                 Operation::start);
-        for (Operation call : history.calls()) {
-            boolean isShort = call.end() - call.start() <= BOUND.toNanos();
-            findings.require(
-                    isShort || longestCalm(call, disturbances) <= BOUND.toNanos(),
-                    "A call hangs while the cluster is healthy.",
-                    call);
-        }
+        return call -> call.end() - call.start() > BOUND.toNanos() && longestCalm(call, disturbances) > BOUND.toNanos();
     }
 
     private static long longestCalm(Operation call, List<Operation> disturbances) {

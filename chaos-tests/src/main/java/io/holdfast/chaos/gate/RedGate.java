@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Test of the suite itself: a bug in the nodes, and a run in which a rule must detect it.
+ * Test of the suite itself: a bug in the nodes or the client, and a run in which a rule must detect it.
  *
  * @param rule the checker that must report a violation
  * @param fault the fault that exposes the bug; empty if it needs none
@@ -55,7 +55,7 @@ public record RedGate(String name, String rule, String workload, String fault, L
                 Optional.empty());
     }
 
-    /** Runs nodes with the bug. The gate has passed if the violated rules of the result include its rule. */
+    /** Runs nodes and clients with the bug. The gate has passed if the violated rules of the result include its rule. */
     public RunResult run(long seed, Path reports, PrintStream out) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("holdfast-gate-");
         try {

@@ -61,9 +61,9 @@ final class WatchGates implements Gates {
                     "pinned-watch",
                     "",
                     inStateMachine("HistoryState.java", "Math.max(since, floor)", "floor")),
-            new RedGate("cache-misses-batch", "cache-state", "cache", "", BATCH_DROPPED),
-            new RedGate("cache-misses-own-write", "cache-own-write", "cache", "", PROGRESS_FIRST),
-            new RedGate("sync-returns-early", "cache-sync", "cache", "", PROGRESS_FIRST));
+            new RedGate("cache-misses-batch", "mixed", "mixed", "", BATCH_DROPPED),
+            new RedGate("cache-misses-own-write", "mixed", "mixed", "", PROGRESS_FIRST),
+            new RedGate("sync-returns-early", "mixed", "mixed", "", PROGRESS_FIRST));
 
     @Override
     public List<RedGate> gates() {

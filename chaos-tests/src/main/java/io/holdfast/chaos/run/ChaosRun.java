@@ -28,6 +28,7 @@ import io.holdfast.chaos.workload.WorkloadProgram;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.server.remote.CommandFailedException;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -73,13 +74,18 @@ public final class ChaosRun {
     private String incomplete = "The run ended before its audit.";
 
     /**
-     * Bug in the nodes of a run.
+     * Bug in the nodes or the Java clients of a run.
      *
-     * @param classes the folder of classes that the nodes load instead of their own
+     * @param classes the folder of classes that their processes load instead of their own
      * @param rule the rule whose violation ends the run
      * @param command the command that repeats the run
      */
-    public record PlantedBug(Path classes, String rule, String command) {}
+    public record PlantedBug(Path classes, String rule, String command) {
+        Program in(Program client) {
+            return client.behind(List.of(
+                    "env", "CLASSPATH=" + classes + File.pathSeparator + System.getProperty("java.class.path")));
+        }
+    }
 
     public ChaosRun(RunPlan plan, Path reports, PrintStream out) throws IOException {
         this(Scenario.of(plan), reports, out);
@@ -96,7 +102,7 @@ public final class ChaosRun {
         this.out = out;
     }
 
-    /** Plants a bug in the nodes. */
+    /** Plants a bug. */
     public ChaosRun with(PlantedBug planted) {
         bug = Optional.of(planted);
         return this;
@@ -169,8 +175,11 @@ public final class ChaosRun {
             throws IOException, InterruptedException {
         String addresses =
                 plan.against().orElseGet(() -> nodes.orElseThrow().cluster().addresses());
-        IntFunction<Program> programs = number ->
-                WorkloadProgram.of(historyFolder, prefix, number, plan.seed(), plan.workloads(), plan.thinkMillis());
+        IntFunction<Program> programs = number -> {
+            Program program = WorkloadProgram.of(
+                    historyFolder, prefix, number, plan.seed(), plan.workloads(), plan.thinkMillis());
+            return bug.map(planted -> planted.in(program)).orElse(program);
+        };
         Path logs = Files.createDirectories(folder.resolve("logs"));
         try (Clients clients = new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, python, recorder)) {
             Testbed bed = new Testbed(nodes, clients, equipment, recorder, prefix, new Random(plan.seed()));

@@ -6,6 +6,7 @@ import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,9 @@ public record RunPlan(
         boolean isSecure,
         Optional<String> python,
         Optional<Integer> think) {
+    /** Names of former workloads, with the workloads that they select. */
+    private static final Map<String, String> REPLACED = Map.of("cache", "mixed");
+
     /** Creates the plan of a run without TLS, authentication and Python. */
     public RunPlan(
             List<String> workloads,
@@ -43,7 +47,11 @@ public record RunPlan(
 
     /** @throws IllegalArgumentException if a setting is invalid; the message names the valid values */
     public RunPlan {
-        workloads = workloads.stream().distinct().sorted().toList();
+        workloads = workloads.stream()
+                .map(name -> REPLACED.getOrDefault(name, name))
+                .distinct()
+                .sorted()
+                .toList();
         faults = faults.stream().distinct().sorted().toList();
         workloads.forEach(name -> Parts.named(Workload.class, name));
         faults.forEach(name -> Parts.named(Fault.class, name));

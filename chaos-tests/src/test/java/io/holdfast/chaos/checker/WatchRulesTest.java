@@ -23,12 +23,6 @@ class WatchRulesTest {
             watch-state | watch | 1-2 a read=4,0; 3-4 a read=9,2 | 5-5 a changes(1,4,1,9,5,6) note | 5-5 a changes(1,4,1,9) note
             watch-state | watch | 1-2 a read=4,0; 3-4 a read=9,2 | 5-5 a changes(1,4,0,8) note | 5-5 a changes(1,4,0,9,5,6) note
             watch-end | pinned-watch | 1-2 a write(3) | 3-3 a too-old(1) note | 3-3 a too-old(0) note
-            cache-state | cache | 1-2 a read=5,2 | 3-3 b copy(4,0,1) note | 3-3 b copy(5,0,1) note
-            cache-state | cache | 1-2 a read=5,2 | 3-3 b copy(6,4,1) note | 3-3 b copy(6,3,1) note
-            cache-state | cache | 1-2 a read=5,2 | 3-3 b copy(6,2,1) note | 3-3 b copy(6,0,1) note
-            cache-state | cache | 1-1 a copy(5,2,1) note | 2-2 b copy(4,2,2) note | 2-2 a copy(4,2,1) note
-            cache-own-write | cache | 1-2 a write(3) | 3-3 a own(1,3) note | 3-3 a own(0,3) note
-            cache-sync | cache | 1-2 a write(3); 3-5 a write(4) | 4-7 b sync=3 | 6-7 b sync=3
             """)
     void rule_distinguishesTheEndings(String rule, String workload, String beginning, String valid, String invalid) {
         Checker checker = Parts.named(Checker.class, rule);

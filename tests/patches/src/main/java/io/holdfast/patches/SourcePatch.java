@@ -24,7 +24,7 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replacement of a text that occurs once in a source file of the nodes, with any white space. The caller's module
+ * Replacement of a text that occurs once in a source file of the product, with any white space. The caller's module
  * contains copies of these sources as resources below {@code node-sources}, so the product needs no switch for a bug.
  *
  * @param module the package below {@code io.holdfast} that contains the class at any depth
@@ -44,6 +44,10 @@ public record SourcePatch(String module, String file, String text, String instea
         return new SourcePatch("statemachine", file, text, instead);
     }
 
+    public static SourcePatch inClient(String file, String text, String instead) {
+        return new SourcePatch("client", file, text, instead);
+    }
+
     /**
      * Compiles the patched files in a folder, and returns the folder of their classes.
      *
@@ -53,8 +57,9 @@ public record SourcePatch(String module, String file, String text, String instea
         Path classes = Files.createDirectories(folder.resolve("classes"));
         List<Path> sources = new ArrayList<>();
         for (Map.Entry<String, String> source : apply(patches).entrySet()) {
-            sources.add(
-                    Files.writeString(folder.resolve(Path.of(source.getKey()).getFileName()), source.getValue()));
+            sources.add(Files.writeString(
+                    folder.resolve(Path.of(source.getKey()).getFileName()),
+                    relocated(source.getKey(), source.getValue())));
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
@@ -71,6 +76,17 @@ public record SourcePatch(String module, String file, String text, String instea
             throw new IOException("The planted bug does not compile: " + messages);
         }
         return classes;
+    }
+
+    /** Adapts a source of the client to its jar, which has its own copies of the libraries. Its folder of classes has none. */
+    private static String relocated(String path, String source) {
+        boolean isShaded = path.startsWith("io/holdfast/client/")
+                && SourcePatch.class.getResource("/io/holdfast/client/shaded/protocol/v1/Command.class") != null;
+        return isShaded
+                ? source.replaceAll(
+                        "\\b(?:io\\.holdfast\\.(protocol|tls)|(io\\.grpc|com\\.google))\\.",
+                        "io.holdfast.client.shaded.$1$2.")
+                : source;
     }
 
     /**
