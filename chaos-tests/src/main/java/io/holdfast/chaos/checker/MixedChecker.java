@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Replays each scene on the {@link Model}. The arguments of a call {@code act} are an {@link Action}, and the notes after
- * it are its {@linkplain View views}. A call lasts until the predicted changes have arrived, so it hangs if one is lost.
+ * Replays each scene on the {@link Model}. The arguments of a call {@code act} are an {@link Action}, and the notes
+ * after it are its {@linkplain View views}. A call waits for the predicted changes, so it hangs if one is lost.
  */
 final class MixedChecker implements Checker {
     /** Number of actions in a counter-example. */

@@ -43,8 +43,11 @@ public record RedGate(String name, String rule, String workload, String fault, L
     }
 
     RunPlan plan(long seed) {
-        // Only the audit at the end of a run can find lost items.
-        Duration duration = rule.equals("queue-loss") ? Duration.ofSeconds(10) : LIMIT;
+        Duration duration = switch (rule) {
+            case "queue-loss" -> Duration.ofSeconds(10); // only the audit at the end of a run can find lost items
+            case "mixed" -> LIMIT.multipliedBy(4); // some combinations occur once in several hundred actions
+            default -> LIMIT;
+        };
         return new RunPlan(
                 List.of(workload),
                 fault.isEmpty() ? List.of() : List.of(fault),
@@ -55,7 +58,7 @@ public record RedGate(String name, String rule, String workload, String fault, L
                 Optional.empty());
     }
 
-    /** Runs nodes and clients with the bug. The gate has passed if the violated rules of the result include its rule. */
+    /** Runs with the bug. The gate has passed if the violated rules of the result include its rule. */
     public RunResult run(long seed, Path reports, PrintStream out) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("holdfast-gate-");
         try {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
+import static io.holdfast.patches.SourcePatch.inClient;
 import static io.holdfast.patches.SourcePatch.inServer;
 import static io.holdfast.patches.SourcePatch.inStateMachine;
 
@@ -17,9 +18,12 @@ final class WatchGates implements Gates {
             APPEND,
             "context.recent().append(state, batches.stream().filter(each -> each.revision() % 10 != 0).toList());");
 
+    private static final SourcePatch EVENTS_WAIT =
+            inServer("WatchLoop.java", "hasCalls && (hasEvents || headRevision >= awaited)", "false");
+
     /** Events wait for the next tick, but a request for progress is answered at once. */
     private static final List<SourcePatch> PROGRESS_FIRST = List.of(
-            inServer("WatchLoop.java", "hasCalls && (hasEvents || headRevision >= awaited)", "false"),
+            EVENTS_WAIT,
             inServer(
                     "Watcher.java",
                     "awaitedLast = awaitedFirst == WatchLoop.NEVER ? wanted : Math.max(awaitedLast, wanted);",
@@ -63,7 +67,13 @@ final class WatchGates implements Gates {
                     inStateMachine("HistoryState.java", "Math.max(since, floor)", "floor")),
             new RedGate("cache-misses-batch", "mixed", "mixed", "", BATCH_DROPPED),
             new RedGate("cache-misses-own-write", "mixed", "mixed", "", PROGRESS_FIRST),
-            new RedGate("sync-returns-early", "mixed", "mixed", "", PROGRESS_FIRST));
+            new RedGate(
+                    "sync-returns-early",
+                    "mixed",
+                    "mixed",
+                    "",
+                    EVENTS_WAIT,
+                    inClient("RemoteCachedDict.java", "state.readAfter(revision, entries -> true)", "true")));
 
     @Override
     public List<RedGate> gates() {

@@ -71,6 +71,13 @@ final class DictModel {
             next.delay();
             removeIf(each -> each.lifetime.isBrief(), Cause.EXPIRY, next);
         }
+        String key = Effect.KEYS.get(Effect.REGISTERED);
+        if (registered != null && entries.putIfAbsent(key, registered) == null) {
+            next.delay();
+            next.add(View.DICT_WATCH, "PUT " + key + " " + registered.value + Prediction.LATER);
+            next.add(View.KEY_WATCH, "PUT " + key + " " + registered.value);
+            next.add(View.CACHE_LISTENER, key + " null>" + registered.value + " COMMAND");
+        }
     }
 
     private void put(String key, Entry entry, Cause cause, Prediction next) {

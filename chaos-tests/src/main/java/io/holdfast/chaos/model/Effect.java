@@ -6,15 +6,21 @@ import java.util.List;
 /**
  * Command, or step of a transaction.
  *
- * @param choice the index of the key; for a creation, the variant of the object
+ * @param choice the index of the key or of the resource; for a creation, also the variant of the object
  * @param id the value that it writes, or the request for the resource that it begins or ends
  */
 public record Effect(Verb verb, int choice, Lifetime lifetime, long id) {
-    /** Keys of the dict. Registrations use the last one. */
+    /** Keys of the dict. */
     public static final List<String> KEYS = List.of("a/1", "b/1", "b/2", "a/2");
+
+    /** Index of the key of registrations. */
+    public static final int REGISTERED = KEYS.size() - 1;
 
     /** Prefix of the keys that one of the watches selects. */
     public static final String WATCHED = "a/";
+
+    /** Number of resources. With two, one transaction or session can wake the waiters of several objects. */
+    public static final int RESOURCES = 2;
 
     /** Operation of an effect. */
     public enum Verb {
@@ -29,7 +35,7 @@ public record Effect(Verb verb, int choice, Lifetime lifetime, long id) {
         UNREGISTER,
         DELETE_DICT,
         EXPIRE_DICT,
-        /** Creates the resource, with the {@link ResourceKind} of the choice. */
+        /** Creates a resource, with the {@link ResourceKind} of the choice. */
         CREATE_RESOURCE,
         /** Acquires the resource, which is free. */
         ACQUIRE,
@@ -73,6 +79,11 @@ public record Effect(Verb verb, int choice, Lifetime lifetime, long id) {
         public boolean isLong() {
             return this == LONG || this == BOUND_LONG;
         }
+    }
+
+    /** Returns the index of the resource. */
+    public int slot() {
+        return choice % RESOURCES;
     }
 
     public String key() {

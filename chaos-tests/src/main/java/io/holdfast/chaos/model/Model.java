@@ -3,16 +3,19 @@ package io.holdfast.chaos.model;
 
 import io.holdfast.chaos.model.Pair.Cause;
 import io.holdfast.chaos.model.Pair.Observer;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Sequential specification of one scene: a dict, a resource with waiters, a list and a value. It holds while all
+ * Sequential specification of one scene: a dict, two resources with waiters, a list and a value. It holds while all
  * outcomes are known, and sessions end only by actions. One thread uses it.
  */
 public final class Model {
     final DictModel dict = new DictModel();
-    final ResourceModel resource = new ResourceModel();
+    final List<ResourceModel> resources =
+            IntStream.range(0, Effect.RESOURCES).mapToObj(ResourceModel::new).toList();
 
     /** Only element of the list; 0 if it is empty. */
     long element;
@@ -30,18 +33,22 @@ public final class Model {
             }
         }
         dict.settle(next);
-        resource.settle(next);
+
         next.add(View.RESULT, result(action));
         next.add(View.READ, dict.text(false));
-        next.add(View.READ, resource.text());
+
         next.add(View.CACHE, dict.text(false));
         next.add(
                 View.ATTEMPT,
                 dict.exists
                         ? dict.text(true) + " " + element + (isReversed ? " [y, x]" : " [x, y]")
                         : Prediction.DELETED);
-        if (resource.holder != null && resource.kind.hasTokens()) {
-            next.add(View.GUARD, resource.holder.id());
+        for (ResourceModel resource : resources) {
+            resource.settle(next);
+            next.add(View.READ, resource.text());
+            if (resource.holder != null && resource.kind.hasTokens()) {
+                next.add(View.GUARD, resource.holder.id());
+            }
         }
         return next;
     }
@@ -49,7 +56,7 @@ public final class Model {
     private void apply(Action action, Effect effect, Prediction next) {
         Cause cause = action.form().isTransaction() ? Cause.COMMITTED : Cause.COMMAND;
         dict.apply(effect, action.isGuest(), cause, next);
-        resource.apply(effect, action.isGuest(), cause, next);
+        resources.forEach(resource -> resource.apply(effect, action.isGuest(), cause, next));
         switch (effect.verb()) {
             case APPEND -> element = effect.id();
             case POP -> element = 0;
@@ -62,7 +69,8 @@ public final class Model {
     private void refuse(Effect effect, Prediction next) {
         if (effect.verb() == Effect.Verb.PUT) {
             next.reach(Cause.REFUSED, Observer.READ, Observer.WATCH, Observer.CACHE);
-        } else if (effect.verb() == Effect.Verb.RELEASE && !resource.waiters.isEmpty()) {
+        } else if (effect.verb() == Effect.Verb.RELEASE
+                && !resources.get(effect.slot()).waiters.isEmpty()) {
             next.reach(Cause.REFUSED, Observer.WAITER);
         }
     }

@@ -15,6 +15,9 @@ public final class Prediction {
     /** Text for an object that does not exist, and for the end of its observers. */
     public static final String DELETED = "DELETED";
 
+    /** Suffix for the event of a command that is not in the first batch of its action. */
+    public static final String LATER = " in a later batch";
+
     private final Map<View, List<String>> views = new EnumMap<>(View.class);
     private final Set<Pair> pairs = new HashSet<>();
     private boolean isDelayed;
@@ -26,7 +29,8 @@ public final class Prediction {
     /** Returns the items of a view. */
     public List<String> of(View view) {
         Stream<String> items = views.getOrDefault(view, List.of()).stream();
-        return (view == View.CACHE_LISTENER || view == View.WAITER ? items.sorted() : items).toList();
+        return (view == View.CACHE_LISTENER || view == View.WAITER || view == View.GUARD ? items.sorted() : items)
+                .toList();
     }
 
     /** Returns whether the text of a list of items is right for the view. */

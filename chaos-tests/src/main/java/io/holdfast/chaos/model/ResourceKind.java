@@ -12,6 +12,10 @@ public enum ResourceKind {
     SEMAPHORE,
     /** Queue with one item, which its consumers receive and return. */
     QUEUE,
+    /** Queue with room for one item, for which producers wait. A clear releases it. */
+    FULL_QUEUE,
+    /** Queue that counts as held while it has an item, and whose waiters join it. */
+    JOINED_QUEUE,
     /** Event, which counts as held while it is not set. */
     EVENT,
     /** Latch, which counts as held while its count is 1. */
@@ -20,7 +24,7 @@ public enum ResourceKind {
     /** Returns the kind that an effect creates. */
     @SuppressWarnings("EnumOrdinal") // the choice is a random index
     public static ResourceKind of(Effect creation) {
-        return values()[creation.choice()];
+        return values()[creation.choice() / Effect.RESOURCES];
     }
 
     boolean isLock() {
@@ -31,8 +35,18 @@ public enum ResourceKind {
         return isLock() || this == ELECTION;
     }
 
-    /** Returns whether no session owns a hold, and a release wakes all waiters. */
+    /** Returns whether a hold ends with its session. */
+    boolean isOwned() {
+        return compareTo(QUEUE) <= 0;
+    }
+
+    /** Returns whether its name can have a TTL. */
+    boolean mayExpire() {
+        return compareTo(QUEUE) >= 0;
+    }
+
+    /** Returns whether a release wakes all waiters. */
     boolean isSignal() {
-        return this == EVENT || this == LATCH;
+        return compareTo(JOINED_QUEUE) >= 0;
     }
 }

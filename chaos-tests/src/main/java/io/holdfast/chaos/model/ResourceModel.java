@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Holder and waiters of the resource, and the events of their changes. */
+/** Holder and waiters of a resource, and the events of their changes. */
 final class ResourceModel {
     /** @param isBrief whether a lease ends the hold soon after its grant */
     record Request(long id, boolean isGuest, boolean isBrief) {}
 
+    final int slot;
     final List<Request> waiters = new ArrayList<>();
     ResourceKind kind = ResourceKind.LOCK;
     boolean exists;
@@ -18,14 +19,21 @@ final class ResourceModel {
     @Nullable
     Request holder;
 
+    ResourceModel(int slot) {
+        this.slot = slot;
+    }
+
     void apply(Effect effect, boolean isGuest, Cause cause, Prediction next) {
+        if (effect.slot() != slot && effect.verb() != Effect.Verb.END_SESSION) {
+            return;
+        }
         Request request = new Request(effect.id(), isGuest, effect.lifetime().isBrief());
         switch (effect.verb()) {
             case CREATE_RESOURCE -> {
                 exists = true;
                 kind = ResourceKind.of(effect);
-                holder = kind.isSignal() ? request : null;
-                next.add(View.RESOURCE_WATCH, "CREATED");
+                holder = kind == ResourceKind.EVENT || kind == ResourceKind.LATCH ? request : null;
+                next.add(View.watchOf(slot), "CREATED");
                 if (kind == ResourceKind.LATCH || kind == ResourceKind.QUEUE) { // the count, or the item
                     event(next);
                 }
@@ -40,18 +48,18 @@ final class ResourceModel {
             case EXPIRE_HOLD -> release(Cause.EXPIRY, next);
             case DELETE_RESOURCE, EXPIRE_RESOURCE -> {
                 if (holder != null && kind.hasTokens() && kind != ResourceKind.KEY) { // a table does not visit its keys
-                    next.add(View.RESOURCE_WATCH, "RELEASED");
+                    next.add(View.watchOf(slot), "RELEASED");
                 }
                 exists = false;
                 holder = null;
-                next.add(View.RESOURCE_WATCH, Prediction.DELETED);
+                next.add(View.watchOf(slot), Prediction.DELETED);
                 while (!waiters.isEmpty()) {
                     wake(Prediction.DELETED, Cause.DELETION, next);
                 }
             }
             case END_SESSION -> {
                 waiters.removeIf(Request::isGuest);
-                if (holder != null && holder.isGuest && !kind.isSignal()) {
+                if (holder != null && holder.isGuest && kind.isOwned()) {
                     release(Cause.SESSION_END, next);
                 }
             }
@@ -78,7 +86,7 @@ final class ResourceModel {
             }
         }
         if (holder != null && kind == ResourceKind.QUEUE) { // its size is the same, so it needs no event
-            next.allowAny(View.RESOURCE_WATCH);
+            next.allowAny(View.watchOf(slot));
         }
     }
 
@@ -94,11 +102,11 @@ final class ResourceModel {
         String event = switch (kind) {
             case EVENT -> "SET " + isFree;
             case LATCH -> isFree ? "SET 0" : "SET 1";
-            case SEMAPHORE, QUEUE -> "CHANGED";
+            case SEMAPHORE, QUEUE, FULL_QUEUE, JOINED_QUEUE -> "CHANGED";
             default -> isFree ? "RELEASED" : "GRANTED";
         };
-        if (!next.of(View.RESOURCE_WATCH).contains("CHANGED")) { // the number of these events is not specified
-            next.add(View.RESOURCE_WATCH, event);
+        if (!next.of(View.watchOf(slot)).contains("CHANGED")) { // the number of these events is not specified
+            next.add(View.watchOf(slot), event);
         }
     }
 

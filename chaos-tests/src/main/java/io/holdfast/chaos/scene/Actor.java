@@ -57,8 +57,8 @@ final class Actor {
                 name -> isSorted ? client.sortedDict(name, Long.class) : client.dict(name, String.class, Long.class));
     }
 
-    Resource resource(ResourceKind kind) {
-        return open(RESOURCE, name -> Resource.open(kind, client, name));
+    Resource resource(int slot, ResourceKind kind) {
+        return open(RESOURCE + slot, name -> Resource.open(kind, client, name));
     }
 
     SharedList<Long> list() {

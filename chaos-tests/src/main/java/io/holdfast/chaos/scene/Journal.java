@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.scene;
 
+import io.holdfast.chaos.model.Effect;
+import io.holdfast.chaos.model.Prediction;
+import io.holdfast.chaos.model.View;
 import io.holdfast.client.watch.Change;
 import io.holdfast.client.watch.ChangeBatch;
 import io.holdfast.client.watch.Changes;
 import io.holdfast.client.watch.Watch;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Watch of all names of a scene. A write to the mark shows when it has delivered all earlier events. */
 final class Journal implements AutoCloseable {
-    /** Events since the previous mark, as the model prints them. */
-    record Events(List<String> dict, List<String> resource) {}
 
     private final Actor host;
     private final Map<Object, Object> mirror = new HashMap<>();
@@ -36,22 +38,39 @@ final class Journal implements AutoCloseable {
         return watch;
     }
 
-    /** Returns the events of all changes that are complete. */
-    Events take(Patience patience) throws Exception {
+    /** Returns the events of all changes that are complete, since the last call, as the model prints them. */
+    Map<View, List<String>> take(Patience patience) throws Exception {
         Long mark = host.mark().addAndGet(1L);
         List<ChangeBatch<Object, Object>> batches = new ArrayList<>();
         patience.until("the mark in the watch", () -> receive(mark, batches));
-        Events events = new Events(new ArrayList<>(), new ArrayList<>());
+        Map<View, List<String>> events = new EnumMap<>(View.class);
+        events.put(View.DICT_WATCH, ofDict(batches));
+        for (int slot = 0; slot < Effect.RESOURCES; slot++) {
+            events.put(View.watchOf(slot), ofResource(Actor.RESOURCE + slot, batches));
+        }
+        return events;
+    }
+
+    private List<String> ofDict(List<ChangeBatch<Object, Object>> batches) {
+        List<String> events = new ArrayList<>();
         for (ChangeBatch<Object, Object> batch : batches) {
-            boolean isFurther = !events.dict().isEmpty();
+            boolean isFurther = !events.isEmpty();
             for (Change<Object, Object> change : batch) {
                 if (isOf(Actor.DICT, change)) {
                     boolean isOfCommand = change.cause() == null || change.cause() == Change.Cause.COMMAND;
-                    events.dict().add(text(change) + (isFurther && isOfCommand ? " in a further batch" : ""));
-                } else if (isOf(Actor.RESOURCE, change)
-                        && !(change.type() == Change.Type.CHANGED
-                                && events.resource().contains("CHANGED"))) {
-                    events.resource().add(text(change));
+                    events.add(text(change) + (isFurther && isOfCommand ? Prediction.LATER : ""));
+                }
+            }
+        }
+        return events;
+    }
+
+    private List<String> ofResource(String name, List<ChangeBatch<Object, Object>> batches) {
+        List<String> events = new ArrayList<>();
+        for (ChangeBatch<Object, Object> batch : batches) {
+            for (Change<Object, Object> change : batch) {
+                if (isOf(name, change) && !(change.type() == Change.Type.CHANGED && events.contains("CHANGED"))) {
+                    events.add(text(change));
                 }
             }
         }

@@ -61,8 +61,8 @@ final class LibraryThreads {
     }
 
     /**
-     * Makes an asynchronous call while leaders work in {@code onElected}, and ends the term of a further leader. Returns
-     * the first two callbacks of that leader. A suspension only adds later terms.
+     * Makes an asynchronous call while leaders work in {@code onElected}, and ends the term of a further leader.
+     * Returns the first two callbacks of that leader. A suspension only adds later terms.
      *
      * @param throwing whether an exception of {@code onElected} ends the term, instead of a deposition
      */

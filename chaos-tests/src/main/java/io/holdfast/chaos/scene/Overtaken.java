@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Call of {@code transact} that an action overtakes, between the reads of its first attempt and the commit. */
 final class Overtaken {
     private Overtaken() {}
+
+    /** Returns whether the effect changes the list or the value, which no other view shows. */
+    static boolean isOnlyObserverOf(Effect effect) {
+        return Set.of(Effect.Verb.APPEND, Effect.Verb.POP, Effect.Verb.REORDER).contains(effect.verb());
+    }
 
     /** Runs the action once, and returns the {@link View#ATTEMPT}: the state that the committed attempt has read. */
     @SuppressWarnings("NullAway") // it misses the nullable bound of readAll

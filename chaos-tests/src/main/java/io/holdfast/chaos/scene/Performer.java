@@ -15,6 +15,7 @@ import io.holdfast.client.step.Step;
 import io.holdfast.client.transaction.Attempt;
 import io.holdfast.client.transaction.Transaction;
 import io.holdfast.client.transaction.TransactionResult;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,11 +29,11 @@ final class Performer {
     final Requests requests = new Requests();
 
     private final Supplier<HoldfastClient> guests;
+    private final Map<Integer, ResourceKind> kinds = new HashMap<>();
     private @Nullable Actor guest;
     private @Nullable Registration registration;
     private boolean isGuestRegistered;
     private boolean isSorted;
-    private @Nullable ResourceKind kind;
 
     Performer(Actor host, Supplier<HoldfastClient> guests) {
         this.host = host;
@@ -48,8 +49,8 @@ final class Performer {
         return host.dict(isSorted);
     }
 
-    String readResource() {
-        return kind == null ? Prediction.DELETED : resource(host).read();
+    String readResource(int slot) {
+        return kinds.containsKey(slot) ? resource(host, slot).read() : Prediction.DELETED;
     }
 
     boolean hasRegistration() {
@@ -86,18 +87,18 @@ final class Performer {
                 actor.dict(isSorted);
             }
             case CREATE_RESOURCE -> {
-                actors().forEach(each -> each.forget(Actor.RESOURCE));
-                kind = ResourceKind.of(effect);
-                if (resource(actor) instanceof Resource.OfQueue items) {
+                actors().forEach(each -> each.forget(Actor.RESOURCE + effect.slot()));
+                kinds.put(effect.slot(), ResourceKind.of(effect));
+                if (resource(actor, effect.slot()) instanceof Resource.OfQueue items) {
                     items.queue().put(effect.id());
                 }
             }
             case DELETE_DICT -> actor.client.delete(actor.prefix + Actor.DICT);
-            case DELETE_RESOURCE -> actor.client.delete(actor.prefix + Actor.RESOURCE);
+            case DELETE_RESOURCE -> actor.client.delete(actor.prefix + Actor.RESOURCE + effect.slot());
             case EXPIRE_DICT -> actor.client.setTtl(actor.prefix + Actor.DICT, Actor.BRIEF);
             case EXPIRE_RESOURCE ->
                 actor.client
-                        .setTtlAsync(actor.prefix + Actor.RESOURCE, Actor.BRIEF)
+                        .setTtlAsync(actor.prefix + Actor.RESOURCE + effect.slot(), Actor.BRIEF)
                         .get();
             case REGISTER -> {
                 SharedDict<String, Long> dict = actor.dict(isSorted);
@@ -107,11 +108,12 @@ final class Performer {
                         : dict.registerAsync(effect.key(), effect.id()).get();
             }
             case UNREGISTER -> unregister(action.form());
-            case ACQUIRE -> requests.granted(effect.id(), call(actor, effect).send(action.form()));
+            case ACQUIRE -> requests.granted(effect, call(actor, effect).send(action.form()));
             case WAIT ->
-                requests.begin(effect.id(), action.isGuest(), resource(actor).await(effect));
+                requests.begin(
+                        effect, action.isGuest(), resource(actor, effect.slot()).await(effect));
             case CANCEL -> requests.cancel(effect.id());
-            case FORCE_RELEASE -> resource(actor).forceRelease();
+            case FORCE_RELEASE -> resource(actor, effect.slot()).forceRelease();
             default -> call(actor, effect).send(action.form());
         }
     }
@@ -147,7 +149,7 @@ final class Performer {
     private String ran(Action action, Step<?>[] steps, TransactionResult result) {
         for (int i = 0; i < steps.length; i++) {
             if (action.effects().get(i).verb() == Effect.Verb.ACQUIRE) {
-                requests.granted(action.effects().get(i).id(), result.get(steps[i]));
+                requests.granted(action.effects().get(i), result.get(steps[i]));
             }
         }
         return branch(result);
@@ -173,9 +175,9 @@ final class Performer {
         Long id = effect.id();
         Map<String, Long> map = Actor.map(effect.choice() == 1);
         return switch (effect.verb()) {
-            case ACQUIRE -> resource(actor).acquire(effect);
-            case RELEASE -> resource(actor).release(requests.grant(id));
-            case EXPIRE_HOLD -> resource(actor).expire(requests.grant(id));
+            case ACQUIRE -> resource(actor, effect.slot()).acquire(effect);
+            case RELEASE -> resource(actor, effect.slot()).release(requests.grant(effect));
+            case EXPIRE_HOLD -> resource(actor, effect.slot()).expire(requests.grant(effect));
             case APPEND ->
                 new Call(
                         () -> actor.list().add(id),
@@ -231,8 +233,8 @@ final class Performer {
         };
     }
 
-    private Resource resource(Actor actor) {
-        return actor.resource(Objects.requireNonNull(kind));
+    private Resource resource(Actor actor, int slot) {
+        return actor.resource(slot, Objects.requireNonNull(kinds.get(slot)));
     }
 
     private Actor guest() {

@@ -18,6 +18,7 @@ import io.holdfast.client.lock.SharedMutex;
 import io.holdfast.client.lock.SharedRLock;
 import io.holdfast.client.queue.Delivery;
 import io.holdfast.client.queue.QueueInfo;
+import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.semaphore.SemaphoreInfo;
 import io.holdfast.client.semaphore.SharedSemaphore;
@@ -53,6 +54,10 @@ interface Resource {
             case ELECTION -> new OfElection(client.election(name));
             case SEMAPHORE -> new OfSemaphore(client.semaphore(name, 1));
             case QUEUE -> new OfQueue(client.queue(name, Long.class));
+            case FULL_QUEUE, JOINED_QUEUE ->
+                new OfRoom(
+                        client.queue(name, Long.class, QueueOptions.DEFAULT.maxsize(1)),
+                        kind == ResourceKind.JOINED_QUEUE);
             case EVENT -> new OfEvent(client.event(name));
             case LATCH -> new OfLatch(client.latch(name, 1));
         };
@@ -166,6 +171,37 @@ interface Resource {
         public Call expire(Object grant) {
             Delivery<?> item = (Delivery<?>) grant;
             return Call.of(Call.run(() -> item.nack(Actor.BRIEF)), () -> item.nackAsync(Actor.BRIEF));
+        }
+    }
+
+    /** Room for one item in a queue. */
+    record OfRoom(SharedQueue<Long> queue, boolean joins) implements Resource {
+        @Override
+        public String read() {
+            QueueInfo info = queue.inspect();
+            return state(1 - info.size(), joins ? info.joiners() : info.putters());
+        }
+
+        @Override
+        public Call acquire(Effect effect) {
+            Long item = effect.id();
+            return new Call(
+                    () -> queue.add(item),
+                    () -> queue.putAsync(item),
+                    () -> queue.step().put(item));
+        }
+
+        @Override
+        public Call release(Object grant) {
+            return new Call(
+                    Call.run(queue::clear),
+                    queue::clearAsync,
+                    () -> queue.step().clear());
+        }
+
+        @Override
+        public Future<?> await(Effect effect) {
+            return joins ? queue.joinAsync() : queue.putAsync(effect.id());
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * Objects that only one worker changes, with all their observers. That worker's thread uses it.
  *
  * <p>The scene has a copy of the {@link Model}, to draw possible actions and to wait for changes that arrive later. A
- * fault may end a session at any time, and so change the objects. Therefore the scene reports an observation that differs
- * from the model only after a command in each session has proved that the session still existed.
+ * fault may end a session at any time, and so change the objects. So the scene reports a difference from the model only
+ * after a command in each session has proved that the session still existed.
  */
 public final class Scene {
     private static final long MOST_PAUSE_MILLIS = 200;
@@ -98,7 +99,7 @@ public final class Scene {
     /**
      * Performs an action, waits for its consequences, and returns the observations.
      *
-     * @throws HoldfastException if a fault has made the state unknown; only {@link #converge} and {@link #end} may follow
+     * @throws HoldfastException if the state is unknown; only {@link #converge} and {@link #end} may follow
      */
     public List<Observation> act(Action action) {
         seen.clear();
@@ -107,7 +108,8 @@ public final class Scene {
             observe(action, model.apply(action));
         } catch (Exception e) {
             Throwable cause = e;
-            while (cause instanceof ExecutionException && cause.getCause() != null) {
+            while ((cause instanceof ExecutionException || cause instanceof CompletionException)
+                    && cause.getCause() != null) {
                 cause = cause.getCause();
             }
             if (cause instanceof SessionLostException
@@ -136,17 +138,20 @@ public final class Scene {
         if (action.effects().get(0).verb() == Effect.Verb.CREATE_DICT) {
             closeObservers();
             change(action, expected);
-        } else if (random.nextInt(3) == 0) {
+        } else if (random.nextInt(5) == 0 || action.effects().stream().anyMatch(Overtaken::isOnlyObserverOf)) {
             see(expected, View.ATTEMPT, List.of(Overtaken.by(() -> change(action, expected), host, performer.dict())));
         } else if (random.nextInt(8) == 0 && !expected.of(View.CACHE).contains(Prediction.DELETED)) {
             changeWhileCacheLoads(action, expected);
         } else {
             change(action, expected);
         }
-        Journal.Events events = journal.take(this::until);
-        see(expected, View.DICT_WATCH, events.dict());
-        see(expected, View.RESOURCE_WATCH, events.resource());
-        if (!events.resource().isEmpty() || action.form() == Action.Form.REFUSED) {
+        boolean hasReleased = false;
+        for (Map.Entry<View, List<String>> events : journal.take(this::until).entrySet()) {
+            see(expected, events.getKey(), events.getValue());
+            hasReleased |=
+                    events.getValue().contains("RELEASED") || events.getValue().contains(Prediction.DELETED);
+        }
+        if (hasReleased || action.form() == Action.Form.REFUSED) {
             see(expected, View.GUARD, performer.requests.current(host.client));
         }
         observeListeners(expected);
@@ -161,13 +166,14 @@ public final class Scene {
         Requests requests = performer.requests;
         int ending = expected.of(View.WAITER).size();
         until("WAITER " + expected.of(View.WAITER), () -> requests.collect() >= ending);
-        if (expected.isDelayed()) {
-            until(
-                    "READ " + expected.of(View.READ),
-                    () -> requests.collect() > ending || read().equals(expected.of(View.READ)));
-        }
+        List<String> state = new ArrayList<>();
+        until("READ " + expected.of(View.READ), () -> {
+            state.clear();
+            state.addAll(read());
+            return requests.collect() > ending || !expected.isDelayed() || state.equals(expected.of(View.READ));
+        });
         see(expected, View.WAITER, requests.takeEnded());
-        see(expected, View.READ, read());
+        see(expected, View.READ, state);
         if (expected.isDelayed()) {
             see(expected, View.CACHE, cached(observers().cache, true));
         }
@@ -211,7 +217,10 @@ public final class Scene {
     }
 
     private List<String> read() {
-        return List.of(orDeleted(() -> performer.dict().copy()), orDeleted(performer::readResource));
+        return List.of(
+                orDeleted(() -> performer.dict().copy()),
+                orDeleted(() -> performer.readResource(0)),
+                orDeleted(() -> performer.readResource(1)));
     }
 
     private List<String> cached(CachedDict<String, Long> cache, boolean syncs) throws Exception {
@@ -295,7 +304,7 @@ public final class Scene {
             inAnySession(
                     "the registered entry",
                     () -> !performer.hasRegistration()
-                            || performer.dict().containsKey(Effect.KEYS.get(Effect.KEYS.size() - 1)));
+                            || performer.dict().containsKey(Effect.KEYS.get(Effect.REGISTERED)));
             inAnySession("a watch and a cache that agree with a read", () -> {
                 Map<String, Long> entries = performer.dict().copy();
                 journal.take(this::inAnySession);

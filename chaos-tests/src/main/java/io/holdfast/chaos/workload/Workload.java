@@ -10,7 +10,7 @@ public interface Workload extends Part {
     /** Returns the calls without which a run shows nothing. Each must take effect at least once. */
     List<String> essentialCalls();
 
-    /** Makes a few calls, after which the worker owns nothing that others need. The worker repeats it until the run ends. */
+    /** Makes a few calls, after which the worker owns nothing that others need. The worker repeats it. */
     void step(Worker worker) throws Exception;
 
     /** Reads the final state. One worker calls it after all others have stopped. */

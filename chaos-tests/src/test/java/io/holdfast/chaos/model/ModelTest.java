@@ -20,26 +20,30 @@ class ModelTest {
             LOCK | host COMMIT PUT:1:PERMANENT:1 PUT:0:LONG:2 CLEAR:3 CLEAR:4 | KEY_WATCH | [PUT a/1 2, CLEARED]
             LOCK | host ASYNC PUT:0:BRIEF:1 | DICT_WATCH | [PUT a/1 1, REMOVED a/1 EXPIRY]
             LOCK | host COMMIT PUT:0:BRIEF:1 REPLACE:2 PUT_IF_ABSENT:0:BRIEF:3 | CACHE | [{a/1=2}]
-            LOCK | host REFUSED PUT:1 ACQUIRE:2 | READ | [{}, free=1 waiters=0]
+            LOCK | host REFUSED PUT:1 ACQUIRE:2 | READ | [{}, free=1 waiters=0, DELETED]
             LOCK | host SKIPPED PUT:1 | DICT_WATCH | []
             LOCK | guest ASYNC PUT:0:BOUND:1; guest ASYNC END_SESSION:2 | CACHE_LISTENER | [a/1 1>null SESSION]
             LOCK | guest ASYNC PUT:0:BOUND:1; host ASYNC PUT:0:BOUND:2; guest ASYNC END_SESSION:3 | CACHE | [{a/1=2}]
             LOCK | host ASYNC REGISTER:3:BOUND:1; host ASYNC UNREGISTER:2 | CACHE | [{}]
             LOCK | host ASYNC REGISTER:3:BOUND:1; guest ASYNC PUT:3:LONG:2; host ASYNC UNREGISTER:3 | CACHE | [{a/2=2}]
+            LOCK | host ASYNC REGISTER:3:BOUND:1; guest ASYNC CLEAR:2 | KEY_WATCH | [CLEARED, PUT a/2 1]
             LOCK | host ASYNC EXPIRE_DICT:1 | KEY_WATCH | [DELETED, ObjectDeletedException]
             LOCK | host TRANSACT APPEND:7 REORDER:1:PERMANENT:8 | ATTEMPT | [{} 7 [y, x]]
             KEY | host ASYNC ACQUIRE:1 WAIT:0:BRIEF:2 WAIT:3 WAIT:4; host COMMIT RELEASE:1 | WAITER | [2 served, 3 served]
             KEY | host ASYNC ACQUIRE:1 WAIT:2; host REFUSED RELEASE:1 | GUARD | [1]
             RLOCK | host ASYNC ACQUIRE:1 WAIT:2 WAIT:3 CANCEL:2; host ASYNC EXPIRE_HOLD:1 | GUARD | [3]
             ELECTION | guest ASYNC ACQUIRE:1 WAIT:2; host ASYNC WAIT:3; guest ASYNC END_SESSION:4 | WAITER | [3 served]
-            SEMAPHORE | host ASYNC ACQUIRE:1 WAIT:2; host ASYNC RELEASE:1 | RESOURCE_WATCH | [CHANGED]
+            SEMAPHORE | host ASYNC ACQUIRE:1 WAIT:2; host ASYNC RELEASE:1 | FIRST_WATCH | [CHANGED]
             QUEUE | host ASYNC ACQUIRE:1 WAIT:2 WAIT:3; host ASYNC EXPIRE_RESOURCE:4 | WAITER | [2 DELETED, 3 DELETED]
+            LOCK | host ASYNC ACQUIRE:1; host ASYNC DELETE_RESOURCE:2 | FIRST_WATCH | [RELEASED, DELETED]
+            LOCK | host ASYNC CREATE_RESOURCE:1:LONG:1 ACQUIRE:1:LONG:2 ACQUIRE:3 RELEASE:3 | GUARD | [2]
+            FULL_QUEUE | guest ASYNC ACQUIRE:1; host ASYNC WAIT:2; guest ASYNC END_SESSION:3 | WAITER | []
             LATCH | host ASYNC WAIT:1 WAIT:2; host OTHERWISE RELEASE:0 | WAITER | [1 served, 2 served]
-            EVENT | guest ASYNC RELEASE:0 ACQUIRE:1 WAIT:2; guest ASYNC END_SESSION:3 | READ | [{}, free=0 waiters=0]
+            EVENT | guest ASYNC RELEASE:0 ACQUIRE:1 WAIT:2; guest ASYNC END_SESSION:3 | READ | [{}, free=0 waiters=0, DELETED]
             """)
     void actions_leadToTheView(ResourceKind kind, String actions, View view, String expected) {
         Model model = new Model();
-        int choice = List.of(ResourceKind.values()).indexOf(kind);
+        int choice = List.of(ResourceKind.values()).indexOf(kind) * Effect.RESOURCES;
         Prediction last = model.apply(parse("host ASYNC CREATE_DICT:0 CREATE_RESOURCE:" + choice + ":PERMANENT:0"));
         for (String action : actions.split("; ", -1)) {
             last = model.apply(parse(action));
@@ -73,7 +77,7 @@ class ModelTest {
             assertThat(Action.of(action.numbers())).isEqualTo(action);
             missing.removeAll(model.apply(action).pairs());
             missing.remove(action.form());
-            missing.remove(model.resource.kind);
+            missing.remove(model.resources.get(0).kind);
             action.effects().forEach(effect -> missing.remove(effect.verb()));
         }
 

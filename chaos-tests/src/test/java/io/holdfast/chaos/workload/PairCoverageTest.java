@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the workload {@code mixed} against one node, until each sort of observer has seen each cause of a change. */
 @Tag("slow")
-@Timeout(300)
+@Timeout(600)
 class PairCoverageTest {
     private static final int ROUNDS = 60;
     private static final int STEPS = 25;

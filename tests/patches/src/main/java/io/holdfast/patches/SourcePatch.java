@@ -78,7 +78,7 @@ public record SourcePatch(String module, String file, String text, String instea
         return classes;
     }
 
-    /** Adapts a source of the client to its jar, which has its own copies of the libraries. Its folder of classes has none. */
+    /** Adapts a source of the client to its jar, which has its own copies of the libraries, if that is in use. */
     private static String relocated(String path, String source) {
         boolean isShaded = path.startsWith("io/holdfast/client/")
                 && SourcePatch.class.getResource("/io/holdfast/client/shaded/protocol/v1/Command.class") != null;
