@@ -71,7 +71,7 @@ class ReferenceTest {
     /** A refusal names a constant of {@code Limits} in lower case, with hyphens. */
     @Test
     void fixedLimits_thatRefusalsName_haveTheirValues() {
-        Map<String, String> limits = rows(section("docs/sizing.md", "Limits"));
+        Map<String, String> limits = rows(section("docs/sizing.md", "Limits") + PAGES.get("docs/limits.md"));
         String nodes = sources(SERVER) + sources("statemachine/src/main/");
         String constant = "(?:int|long) (\\w+) = ([\\d_]+)L?(?: << (\\d+))?;";
         Map<String, Long> named = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ class ReferenceTest {
 
     @Test
     void configurableLimits_haveTheDefaultsOfTheConfiguration() {
-        Map<String, String> limits = rows(section("docs/sizing.md", "Limits"));
+        Map<String, String> limits = rows(section("docs/sizing.md", "Limits") + PAGES.get("docs/limits.md"));
         limits.putAll(rows(section("docs/operations/security.md", "Limits against abuse")));
         String yaml = SourceTree.read(".yaml").get("conf/holdfast.yaml");
         Map<String, Long> defaults = new LinkedHashMap<>();

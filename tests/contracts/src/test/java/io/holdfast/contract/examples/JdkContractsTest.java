@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that {@code docs/jdk-contracts.md} has every method of the interfaces that it lists, and that its tests exist.
+ * Checks that {@code jdk-methods.txt} has every method of the interfaces that it lists, and that its tests exist.
  */
 class JdkContractsTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
@@ -36,11 +36,11 @@ class JdkContractsTest {
 
     @BeforeAll
     static void readPageAndTests() throws IOException {
-        List<String> lines = Files.readAllLines(ROOT.resolve("docs/jdk-contracts.md"));
+        List<String> lines = Files.readAllLines(MODULE.resolve("src/test/resources/jdk-methods.txt"));
         String type = "";
         for (String line : lines) {
             type = line.startsWith(HEADING) ? line.substring(HEADING.length()) : type;
-            if (line.startsWith("| ") && !line.startsWith("| method ")) {
+            if (line.startsWith("| ")) {
                 ROWS.merge(
                         type,
                         List.of(line),
@@ -86,11 +86,9 @@ class JdkContractsTest {
         List<String> rows = ROWS.values().stream().flatMap(List::stream).toList();
         for (String row : rows) {
             String[] cells = cells(row);
-            assertThat(cells).as(row).hasSizeGreaterThanOrEqualTo(5);
-            boolean since = cells[2].strip().startsWith("Java ");
-            for (String test : cells[4].strip().split(", ", -1)) {
-                assertThat(since || !test.isEmpty()).as(row).isTrue();
-                if (!test.isEmpty() && !test.equals("Guava")) {
+            assertThat(cells).as(row).hasSize(4);
+            for (String test : cells[2].strip().split(", ", -1)) {
+                if (!test.startsWith("Java ") && !test.equals("Guava")) {
                     String[] parts = test.split("\\.", -1);
                     assertThat(TESTS).as(row).containsKey(parts[0]);
                     assertThat(TESTS.get(parts[0])).as(test).contains("void " + parts[1] + "(");
