@@ -68,7 +68,8 @@ def _java_options() -> str:
     """Returns options that shorten the start. The classes come from the installation, so they need no verification."""
     given = " ".join(os.environ.get(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
     collector = "" if re.search(r"\+Use\w+GC", given) else " -XX:+UseSerialGC"  # the JVM refuses two
-    return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote" + collector
+    compiler = "-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=400 -XX:Tier0InvokeNotifyFreqLog=7"
+    return compiler + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote" + collector
 
 
 class PrivateNode:

@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
 /** Runs a cluster of one node for development. */
 @Command(name = "dev", description = "Runs one node on loopback without a configuration file, until SIGTERM or Ctrl-C.")
 public final class DevCommand extends Subcommand {
+    private static final String NODE = "n1";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int RAFT_OFFSET = 100;
     private static final int HTTP_OFFSET = 200;
@@ -50,6 +51,8 @@ public final class DevCommand extends Subcommand {
     @Option(names = "--private", hidden = true)
     private @Nullable Path privateFolder;
 
+    private @Nullable PrivateNode privateNode;
+
     @Override
     public Integer call() throws IOException, NodeStartException, InterruptedException {
         if (port < 0 || port > MAX_PORT) {
@@ -63,15 +66,16 @@ public final class DevCommand extends Subcommand {
         }
         if (privateFolder != null) {
             StdinWatch.haltAtEnd();
-            new PrivateNode(privateFolder).preload();
+            privateNode = new PrivateNode(privateFolder, NODE);
+            NodeLog.onlyErrors();
         }
         Path folder = data != null ? data : temporaryFolder();
         try {
             ClusterConfig cluster = ConfigReader.singleNode(port(0), port(RAFT_OFFSET), port(HTTP_OFFSET), folder);
             new NodeLog().apply(cluster.logging());
-            NodeConfig config = cluster.forNode("n1");
-            if (privateFolder != null) {
-                config = new PrivateNode(privateFolder).configure(config);
+            NodeConfig config = cluster.forNode(NODE);
+            if (privateNode != null) {
+                config = privateNode.configure(config);
             }
             serve(config, () -> cleanUp(folder));
             return ExitCode.FAILED; // after a signal, the shutdown hook ends the process with 0
@@ -99,10 +103,11 @@ public final class DevCommand extends Subcommand {
             if (!Polling.within(PATIENCE, node::isServing)) {
                 throw new CommandFailedException("the node is not ready after a minute: " + node.notReady());
             }
-            if (privateFolder != null) {
-                new PrivateNode(privateFolder).announce(config);
+            if (privateNode != null) {
+                privateNode.announce(config);
+            } else {
+                report(config);
             }
-            report(config);
             node.awaitTermination();
         } catch (CommandFailedException | IOException e) {
             node.close();

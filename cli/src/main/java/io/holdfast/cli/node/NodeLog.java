@@ -26,6 +26,12 @@ final class NodeLog {
     /** Actions that restore the settings of {@code logback-node.xml}. */
     private final List<Runnable> undo = new ArrayList<>();
 
+    /** Logs only errors, which saves the time for parsing the XML file. Must precede the first use of a logger. */
+    static void onlyErrors() {
+        System.clearProperty("logback.configurationFile");
+        new NodeLog().context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+    }
+
     synchronized void apply(LoggingConfig config) {
         undo.forEach(Runnable::run);
         undo.clear();

@@ -152,6 +152,9 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw portInUse("raft", self.raft().toString(), e);
         }
+        if (config.raft().disposable()) {
+            startJoining(); // no other node needs its ports first, and no operator needs its console
+        }
         NodeOperations operations = new NodeOperations(config, view, gateway, changes, disk, memberDisks, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
         services.add(gateway.service().bindService());
@@ -163,6 +166,18 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw portInUse("client", self.client().toString(), e);
         }
+        if (!config.raft().disposable()) {
+            openHttp(self, operations);
+            startJoining();
+        }
+    }
+
+    private void startJoining() {
+        joining = NodeThreads.create("joining-" + config.self().name(), this::join);
+        joining.start();
+    }
+
+    private void openHttp(MemberConfig self, NodeOperations operations) throws NodeStartException {
         try {
             HealthPages pages = new HealthPages(
                     view::notReady,
@@ -175,8 +190,6 @@ public final class Node implements AutoCloseable {
             throw portInUse("http", self.http().toString(), e);
         }
         samples.start(self.name(), operations::status);
-        joining = NodeThreads.create("joining-" + self.name(), this::join);
-        joining.start();
     }
 
     private NodeStartException portInUse(String which, String address, IOException cause) {
