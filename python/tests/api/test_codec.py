@@ -4,6 +4,8 @@
 import itertools
 import math
 import os
+import multiprocessing
+import os
 import pickle
 import random
 import socket
@@ -120,9 +122,19 @@ def test_other_objects_need_pickles_on_both_sides(value):
     assert PLAIN.encode(pickle.loads(pickle.dumps(refused.value)).raw) == encoded
 
 
-def test_pickle_of_a_socket_warns():
-    with socket.socket() as stored, pytest.warns(RuntimeWarning, match="only once"):
-        PICKLING.decode(PICKLING.encode(stored)).close()
+@pytest.mark.parametrize("pair", [socket.socketpair, multiprocessing.Pipe])
+def test_descriptor_is_readable_once_and_while_its_writer_has_it_open(pair):
+    near, far = pair()
+    with near, far:
+        often, once = PICKLING.encode(far), PICKLING.encode(far)
+        for value in often, often, often, once:
+            if value is once:
+                far.close()
+            with PICKLING.decode(value) as copy:
+                os.write(copy.fileno(), b"x")
+            assert os.read(near.fileno(), 1) == b"x"
+        assert os.read(near.fileno(), 1) == b""
+        pytest.raises(DecodingError, PICKLING.decode, often).match("has closed it")
     resource_sharer.stop()
 
 

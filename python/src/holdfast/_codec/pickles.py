@@ -5,19 +5,15 @@ from __future__ import annotations
 
 import io
 import pickle
-import socket
-import warnings
 from multiprocessing.reduction import ForkingPickler
 from typing import Any
 
+from holdfast._codec import tickets
 from holdfast._codec.model import FromReference, ToReference
 from holdfast._core import pb
 
 CODEC = "python-pickle"
 PROTOCOL = 4
-_READ_ONCE = (
-    "The pickle of a socket or Pipe can be read only once. To read it again, store it in a holdfast.managers.Manager."
-)
 
 
 def shared_object(index: int) -> Any:
@@ -34,9 +30,7 @@ class _Pickler(ForkingPickler):
     def reducer_override(self, obj: Any) -> Any:  # unlike persistent_id, it is not called for each number and string
         found = self._to_reference(obj) if self._to_reference else None
         if found is None:
-            if isinstance(obj, socket.socket) or type(obj).__module__ == "multiprocessing.connection":
-                warnings.warn(_READ_ONCE, RuntimeWarning, stacklevel=1)
-            return NotImplemented
+            return tickets.reduce(obj) if type(obj) in tickets.TYPES else NotImplemented
         self.references.append(found)
         return shared_object, (len(self.references) - 1,)
 
