@@ -150,7 +150,7 @@ def test_server_hosts_its_own_objects():
     pytest.raises(ConnectionRefusedError, client.connect)
 
 
-def test_start_calls_only_functions_that_return_a_stored_object():
+def test_start_calls_only_functions_that_return_a_stored_object(tmp_path):
     items, count, lazy = [[1]], 0, None
 
     def logs():
@@ -174,9 +174,42 @@ def test_start_calls_only_functions_that_return_a_stored_object():
     def is_hosted(function):
         return _registry.resolve({"a": (function, None, None)})["a"] is _registry.HOSTED
 
-    assert not any(map(is_hosted, [logs, creates, lambda at=0: items[at], functools.partial(lambda x: x, items), dict]))
-    assert all(map(is_hosted, [counts, chooses, items.pop, lambda: items.pop(), lambda: [], lambda: count]))
-    assert (items, count) == ([[1]], 0)
+    def loads():
+        if "loaded" not in named:
+            (tmp_path / "input").unlink()
+            named["loaded"] = []
+        return named.get("loaded")
+
+    class Service:
+        def __init__(self):
+            (tmp_path / "started").touch()
+
+    (tmp_path / "input").touch()
+    named, empty, (reader, writer) = {"a": items}, queue.Queue(), multiprocessing.Pipe()
+    writer.send([])
+    stored = [logs, creates, chooses, loads, lambda: named.get("a"), lambda: named.setdefault("b", queue.Queue())]
+    stored += [lambda: items or [], functools.partial(lambda x: x, items), functools.cache(lambda: []), dict]
+    others = [counts, items.pop, lambda: items.pop(), lambda: [], lambda: count, lambda: Service()]
+    others += [empty.get, lambda: empty.get(), reader.recv, lambda: reader.recv(), functools.partial(Service)]
+    assert [each for each in stored + others if is_hosted(each)] == others
+    assert (items, count, reader.poll(), list(tmp_path.iterdir())) == ([[1]], 0, True, [])
+
+
+def test_optional_arguments_select_replicated_objects(name, link):
+    lists = {"a": [1], "b": [2], "box": Box()}
+
+    def items(key="a"):
+        return lists[key]
+
+    with manager(name, items=items) as server:
+        assert link.query(pb.Query(inspect={"name": f"python/{name}/items"})).inspection.object
+        client = manager(name, items=None)
+        client.connect()
+        client.items("a").append(3)
+        client.items(key="b").append(4)
+        assert (server.items()[:], server.items("b")[:]) == ([1, 3], [2, 4])
+        pytest.raises(RemoteError, client.items, "c").match("KeyError")
+        pytest.raises(RemoteError, client.items, "box").match("Remove the defaults")
 
 
 def test_module_has_the_standard_names():

@@ -159,7 +159,7 @@ class BaseManager(StandardBaseManager):
         if claim:
             claim.renew(anchor.link)  # this process may have had another link to the manager
             anchor.renew_claim = functools.partial(claim.renew, anchor.link)
-        names = anchor.invoke(_registry.announce, (anchor, resolved, redirects))
+        names = anchor.invoke(_registry.announce, (anchor, self._registered, resolved, redirects))
         undo.callback(_delete, anchor.link, [self._name, *names], claim)
 
     def connect(self) -> None:

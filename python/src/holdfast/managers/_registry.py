@@ -9,6 +9,7 @@ needs no callable.
 from __future__ import annotations
 
 import array
+import inspect
 import queue
 import threading
 import traceback
@@ -16,9 +17,9 @@ from typing import Any
 
 from holdfast._codec import reference
 from holdfast._core import pb
-from holdfast.managers import _cells, _hashed, _locks, _queue, _sequences, _signals
+from holdfast.managers import _cells, _choices, _hashed, _locks, _queue, _sequences, _signals
 from holdfast.managers._anchor import Anchor
-from holdfast.managers._callables import stored_object
+from holdfast.managers._callables import stored_objects
 from holdfast.managers._proxy import Referent, copied, proxy_of, referent_of, standard
 
 FACTORIES: dict[str, Any] = {
@@ -46,6 +47,7 @@ _REFERENTS: dict[type, type[Referent]] = {
     queue.Queue: _queue.Queue,
 }
 HOSTED = object()
+_MAX_SELECTED = 100_000
 
 
 def resolve(registered: dict[str, tuple[Any, Any, Any]]) -> dict[str, Any]:
@@ -53,61 +55,84 @@ def resolve(registered: dict[str, tuple[Any, Any, Any]]) -> dict[str, Any]:
 
     Hosted code may use the objects that other functions return. So if anything is hosted, all functions are.
     """
-    types, objects, hosts = {}, {}, False
+    types, functions, hosts = {}, {}, False
     for typeid, (function, proxytype, method_to_typeid) in registered.items():
         if function is None:
             continue
         is_standard = proxytype in (None, _hashed.SetProxy) or proxytype.__module__ == standard.__name__
-        if method_to_typeid or not is_standard:
+        if set(method_to_typeid or ()) - {"__iter__"} or not is_standard:
             hosts = True
         elif name := next((name for name, factory in FACTORIES.items() if function is factory), None):
             types[typeid] = name
-        elif not hosts:
-            objects[typeid] = stored_object(function, _REFERENTS, FACTORIES)
-            hosts = objects[typeid] is None
-    return {**(dict.fromkeys(registered, HOSTED) if hosts else objects), **types}
+        else:
+            functions[typeid] = function
+    objects = None if hosts else stored_objects(functions, _REFERENTS)
+    return {**(dict.fromkeys(registered, HOSTED) if objects is None else objects), **types}
 
 
-def announce(anchor: Anchor, resolved: dict[str, Any], redirects: bool) -> list[str]:
+def announce(anchor: Anchor, registered: dict[str, Any], resolved: dict[str, Any], redirects: bool) -> list[str]:
     """Publishes the results of `resolve`, and returns the names of the objects.
 
     With `redirects`, the methods of the local objects call the shared ones, if their types allow that.
     """
-    referents: dict[int, Referent] = {}
-    entries, names = [], []
+    published: dict[int, tuple[Any, Referent]] = {}  # the local object keeps its id in use
+    names: list[str] = []
+    entries, has_choices = [], False
+
+    def publish(local: Any, name: str) -> Referent:
+        if id(local) not in published:
+            if name:
+                names.extend([name, name + "/lock"] if isinstance(local, threading.Condition) else [name])
+            published[id(local)] = local, _REFERENTS[type(local)].publish(anchor, local, name)
+            if redirects and isinstance(local, (queue.Queue, threading.Event)):
+                proxy = proxy_of(published[id(local)][1])
+                vars(local).update({method: getattr(proxy, method) for method in proxy._exposed_})
+        return published[id(local)][1]
+
+    def select(typeid: str, args: tuple[Any, ...], kwds: dict[str, Any]) -> Referent:
+        local = registered[typeid][0](*args, **kwds)
+        if type(local) not in _REFERENTS or (id(local) not in published and len(published) >= _MAX_SELECTED):
+            raise TypeError(
+                f"{typeid} is replicated, so it can return at most {_MAX_SELECTED} objects of a manager's types, and "
+                f"not this {type(local).__name__}. Remove the defaults of its function to host it."
+            )
+        return publish(local, "")
+
     for typeid, local in resolved.items():
         if local is HOSTED:
             value = pb.Value(boolean=True)
         elif isinstance(local, str):
             value = pb.Value(text=local)
         else:
-            if id(local) not in referents:
-                name = f"{anchor.place.name}/{typeid}"
-                names += [name, name + "/lock"] if isinstance(local, threading.Condition) else [name]
-                referents[id(local)] = _REFERENTS[type(local)].publish(anchor, local, name)
-            referent = referents[id(local)]
+            referent = publish(local, f"{anchor.place.name}/{typeid}")
             value = pb.Value(reference=reference(referent.id, referent.kind))
-            if redirects and isinstance(local, (queue.Queue, threading.Event)):
-                proxy = proxy_of(referent)
-                vars(local).update({method: getattr(proxy, method) for method in proxy._exposed_})
+            parameters = inspect.signature(registered[typeid][0]).parameters.values()
+            has_choices |= any(each.default is not local for each in parameters)
         entries.append(pb.MapEntry(key={"text": "type/" + typeid}, value=value))
+    if has_choices:
+        calls = _choices.serve(anchor, select)
+        entries.append(pb.MapEntry(key={"text": "calls"}, value=pb.Value(reference=reference(calls.id, calls.kind))))
     entries.append(pb.MapEntry(key={"text": "started"}, value={"boolean": True}))
     anchor.runner.send(pb.Command(dict={"object": anchor.place.id, "update": {"entries": entries}}))
     return names
 
 
+def _entry(anchor: Anchor, key: str) -> pb.Value:
+    query = pb.Query(dict={"object": anchor.place.id, "get": {"key": {"text": key}}})
+    return anchor.runner.send(query)[0].dict.found.value
+
+
 def lookup(anchor: Anchor, typeid: str, args: tuple[Any, ...], kwds: dict[str, Any]) -> Any:
     """Returns the referent for a call of a registered method, or HOSTED."""
-    query = pb.Query(dict={"object": anchor.place.id, "get": {"key": {"text": "type/" + typeid}}})
-    found = anchor.runner.send(query)[0].dict.found.value
+    found = _entry(anchor, "type/" + typeid)
     if found.boolean:
         return HOSTED
     if not found.HasField("reference"):
         return construct(anchor, found.text or typeid, args, kwds)
     if args or kwds:
-        raise TypeError(
-            f"{typeid} is one replicated object, and takes no arguments. Remove the defaults of its function."
-        )
+        if not (calls := _entry(anchor, "calls").reference).object:
+            raise TypeError(f"{typeid} is one replicated object, and takes no arguments.")
+        return _choices.ask(referent_of(anchor, calls.object, calls.kind), typeid, args, kwds)
     return referent_of(anchor, found.reference.object, found.reference.kind)
 
 
