@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Registers every kind of object. Each switch has a case per kind and no default, so that the compiler asks for a new
- * kind here. Everything else about a kind is in its package, behind its machine.
+ * kind here. docs/adding-an-object.md lists the other places.
  */
 public final class Kinds implements KindRegistry {
     /** The registry. It has no state, so any thread may use it. */

@@ -8,7 +8,6 @@ import io.holdfast.client.array.ArrayView;
 import io.holdfast.client.array.SharedArray;
 import io.holdfast.client.barrier.SharedBarrier;
 import io.holdfast.client.dict.SharedDict;
-import io.holdfast.client.errors.DeadlockException;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.list.SharedList;
 import io.holdfast.client.lock.LockHandle;
@@ -100,10 +99,6 @@ class ObjectExamplesTest {
             } finally {
                 accounts.unlock();
             }
-        } catch (DeadlockException e) {
-            e.cycle()
-                    .forEach(link -> System.err.println(link.waiter().clientName() + " waits for "
-                            + link.holder().clientName()));
         } finally {
             accounts.unlock();
         }
