@@ -7,6 +7,7 @@ import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
@@ -136,7 +137,7 @@ public final class RemoteBarrier extends RemoteObject<BarrierInfo> implements Sh
 
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not throw
     private CompletableFuture<Integer> awaitAsync(long timeoutNanos) {
-        CompletableFuture<Integer> result = new CompletableFuture<>();
+        CompletableFuture<Integer> result = new CallFuture<>();
         CompletableFuture<@Nullable BarrierArrival> arriving =
                 executor.awaitAsync(requests.arrive(timeoutNanos).whenWithdrawn(requests::abortInBackground));
         arriving.whenComplete((arrival, error) -> executor.callbacks()

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.command;
 
 import io.holdfast.client.errors.CallbackRejectedException;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Callback;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.StackSpace;
@@ -105,7 +106,7 @@ public final class CallbackDispatcher {
      */
     public <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> function) {
         StackSpace.requireToSend();
-        CompletableFuture<T> future = new CompletableFuture<>();
+        CompletableFuture<T> future = new CallFuture<>();
         dispatch(
                 () -> {
                     if (!future.isCancelled()) {

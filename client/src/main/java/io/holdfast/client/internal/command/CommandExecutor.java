@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.command;
 
 import io.holdfast.client.errors.SessionLostException;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.StackSpace;
 import io.holdfast.client.internal.session.PendingRequest;
@@ -164,7 +165,7 @@ public final class CommandExecutor {
 
     /** Executes a command without blocking. */
     public <T extends @Nullable Object> CompletableFuture<T> executeAsync(TypedCommand<T> command) {
-        CompletableFuture<T> future = new CompletableFuture<>();
+        CompletableFuture<T> future = new CallFuture<>();
         PendingRequest pending = submit(command, true);
         pending.onCompletion(completion -> context.callbacks().complete(future, completion::reply, command.reader()));
         return future;
@@ -213,7 +214,7 @@ public final class CommandExecutor {
 
     /** Sends a query without blocking. */
     public <T extends @Nullable Object> CompletableFuture<T> queryAsync(TypedQuery<T> query) {
-        CompletableFuture<T> future = new CompletableFuture<>();
+        CompletableFuture<T> future = new CallFuture<>();
         PendingRequest pending = session().submit(PendingRequest.query(query.query()), true);
         pending.onCompletion(completion -> context.callbacks().complete(future, completion::answer, query.reader()));
         return future;

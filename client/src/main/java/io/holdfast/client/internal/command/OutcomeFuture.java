@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.command;
 
+import io.holdfast.client.internal.concurrent.CallFuture;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * wait. If the cluster then ends the wait, the future is completed as requested. If the grant came earlier, the future
  * is completed with the grant.
  */
-final class OutcomeFuture<T extends @Nullable Object> extends CompletableFuture<T> {
+final class OutcomeFuture<T extends @Nullable Object> extends CallFuture<T> {
     private final Runnable giveUp;
     private final AtomicReference<@Nullable Runnable> wish = new AtomicReference<>();
 

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.command;
 
 import io.holdfast.client.errors.CallbackRejectedException;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.session.Completion;
 import io.holdfast.client.internal.session.PendingRequest;
 import io.holdfast.client.internal.session.Session;
@@ -130,7 +131,7 @@ record PendingWait<T extends @Nullable Object>(
     }
 
     private CompletableFuture<T> newFuture() {
-        CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<T> result = new CallFuture<>();
         pending.onCompletion(completion -> callbacks.dispatch(
                 () -> deliver(completion, result), rejection -> reject(completion, result, rejection)));
         onCompletion(result, () -> session.cancel(pending));

@@ -3,6 +3,7 @@ package io.holdfast.client.internal.concurrent;
 
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +22,58 @@ public final class Owner {
     /** Null for a task. */
     private final @Nullable WeakReference<Thread> thread;
 
+    /** The task that runs this chain of stages; null for other owners. */
+    private final @Nullable Owner host;
+
     private volatile boolean hasReturned;
 
-    private Owner(long tag, @Nullable WeakReference<Thread> thread) {
+    /** Stages of futures that follow each other. They are one owner as long as one task of the client runs them. */
+    static final class Chain {
+        private volatile @Nullable Owner owner;
+        private volatile @Nullable Thread extending;
+
+        /** Adds a stage. If it runs at once, it is a part of the calling code, and has the same owner. */
+        <F> F extend(Function<Chain, F> attach) {
+            extending = Thread.currentThread();
+            try {
+                return attach.apply(this);
+            } finally {
+                extending = null;
+            }
+        }
+
+        /** Calls a stage. A thread of the application stays the owner. */
+        <T extends @Nullable Object> T call(Supplier<T> stage) {
+            Owner task = CURRENT.get();
+            if (task == null || Thread.currentThread().equals(extending)) {
+                return stage.get();
+            }
+            Owner own = owner;
+            if (own == null || !task.equals(own.host)) {
+                own = new Owner(TASK_TAGS.incrementAndGet(), null, task);
+                owner = own;
+            }
+            return own.call(stage);
+        }
+
+        void run(Runnable stage) {
+            boolean unused = call(() -> {
+                stage.run();
+                return true;
+            });
+        }
+    }
+
+    private Owner(long tag, @Nullable WeakReference<Thread> thread, @Nullable Owner host) {
         this.tag = tag;
+        this.host = host;
         this.thread = thread;
     }
 
     /** Returns the owner of the calling code. */
     public static Owner current() {
         Owner task = CURRENT.get();
-        return task != null ? task : new Owner(currentTag(), new WeakReference<>(Thread.currentThread()));
+        return task != null ? task : new Owner(currentTag(), new WeakReference<>(Thread.currentThread()), null);
     }
 
     /** Returns the number by which the cluster identifies the owner of the calling code within its session. */
@@ -43,7 +85,7 @@ public final class Owner {
     /** Runs a task in the calling thread, as an owner that holds nothing and ends with the task. */
     public static void runAsNew(Runnable task) {
         Owner outer = CURRENT.get();
-        Owner own = new Owner(TASK_TAGS.incrementAndGet(), null);
+        Owner own = new Owner(TASK_TAGS.incrementAndGet(), null, null);
         try {
             CURRENT.set(own);
             task.run();
@@ -76,7 +118,7 @@ public final class Owner {
     /** Returns whether the thread or the task has ended. */
     public boolean hasEnded() {
         if (thread == null) {
-            return hasReturned;
+            return host == null ? hasReturned : host.hasEnded();
         }
         Thread known = thread.get();
         return known == null || !known.isAlive();

@@ -6,6 +6,7 @@ import io.holdfast.client.dict.CachedDict;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.PageIterator;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.object.ContentWalk;
 import io.holdfast.client.internal.watch.RemoteChanges;
 import io.holdfast.client.internal.watch.WatchSpec;
@@ -221,7 +222,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     @Override
     public CompletableFuture<CachedDict<K, V>> cachedAsync(CacheOptions options) {
         CompletableFuture<CachedDict<K, V>> loading = executor.callbacks().supplyAsync(() -> cached(options));
-        CompletableFuture<CachedDict<K, V>> result = new CompletableFuture<>();
+        CompletableFuture<CachedDict<K, V>> result = new CallFuture<>();
         CompletableFuture<?> unused = loading.whenComplete((cache, error) -> {
             if (error != null) {
                 result.completeExceptionally(error);

@@ -18,6 +18,7 @@ import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
@@ -111,7 +112,7 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
     <T> CompletableFuture<T> campaignAsync(
             CommandExecutor via, Value value, long timeoutNanos, Function<RemoteLeadership<V>, T> as) {
         BooleanSupplier isLate = lateAfter(timeoutNanos);
-        CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<T> result = new CallFuture<>();
         CompletableFuture<@Nullable RemoteLeadership<V>> won = via.awaitAsync(campaignCommand(value, timeoutNanos));
         result.whenComplete((term, error) -> won.cancel(false));
         won.whenComplete((term, error) -> {

@@ -10,6 +10,7 @@ import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.WaitCommand;
 import io.holdfast.client.internal.command.WaitPolicy;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.session.Session;
 import io.holdfast.client.internal.session.SessionKeeper;
@@ -168,7 +169,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
 
     @Override
     public CompletableFuture<@Nullable Void> awaitEndAsync() {
-        CompletableFuture<@Nullable Void> result = new CompletableFuture<>();
+        CompletableFuture<@Nullable Void> result = new CallFuture<>();
         onEnd(() -> executor.callbacks().callListener(() -> result.complete(null)));
         return result;
     }

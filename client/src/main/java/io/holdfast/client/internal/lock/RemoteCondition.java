@@ -4,6 +4,7 @@ package io.holdfast.client.internal.lock;
 import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.object.ObjectOpener;
 import io.holdfast.client.internal.object.RemoteObject;
@@ -168,7 +169,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
             waiting.broken(e);
             throw e;
         }
-        CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<T> result = new CallFuture<>();
         woken.whenComplete((value, error) -> complete(waiting, result, value, error));
         result.whenComplete((value, error) -> {
             if (!woken.isDone()) {

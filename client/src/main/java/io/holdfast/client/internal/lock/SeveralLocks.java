@@ -4,6 +4,7 @@ package io.holdfast.client.internal.lock;
 import io.holdfast.client.errors.WouldWaitException;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.WaitCommand;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.transaction.RemoteTransaction;
 import io.holdfast.client.lock.LockGroup;
 import io.holdfast.client.lock.LockHandle;
@@ -65,7 +66,7 @@ public final class SeveralLocks {
     @SuppressWarnings("FutureReturnValueIgnored") // the task does not throw
     public CompletableFuture<@Nullable LockGroup> tryLockAsync() {
         List<Step<LockHandle>> steps = steps();
-        CompletableFuture<@Nullable LockGroup> result = new CompletableFuture<>();
+        CompletableFuture<@Nullable LockGroup> result = new CallFuture<>();
         new RemoteTransaction(executor).then(steps).commitAsync().whenComplete((done, error) -> {
             if (error == null) {
                 RemoteLockGroup group = group(steps, done);
@@ -122,7 +123,7 @@ public final class SeveralLocks {
 
     /** Sends each acquire when the one before it is granted. Only one thread at a time continues it. */
     private final class Chain {
-        final CompletableFuture<LockGroup> result = new CompletableFuture<>();
+        final CompletableFuture<LockGroup> result = new CallFuture<>();
         private final List<LockHandle> held = new ArrayList<>(locks.size());
 
         /** The owners are those of the calling thread, although other threads send the acquires. */

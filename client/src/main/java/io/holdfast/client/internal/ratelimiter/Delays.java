@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.ratelimiter;
 
 import io.holdfast.client.internal.command.ClientContext;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class Delays {
         if (delay.isZero()) {
             return CompletableFuture.completedFuture(result);
         }
-        CompletableFuture<T> future = new CompletableFuture<>();
+        CompletableFuture<T> future = new CallFuture<>();
         waiting.add(future);
         if (client.keeper().isClosing()) {
             fail(future);

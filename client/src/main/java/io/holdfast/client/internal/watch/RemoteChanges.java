@@ -5,6 +5,7 @@ import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.command.CommandExecutor;
 import io.holdfast.client.internal.command.ObjectRef;
 import io.holdfast.client.internal.command.TypedQuery;
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.Change;
 import io.holdfast.client.watch.ChangeBatch;
@@ -111,7 +112,7 @@ public record RemoteChanges<K, V>(
     /** Returns a future that fails with the plain exception, and whose watch is closed if nobody receives it. */
     @SuppressWarnings("FutureReturnValueIgnored") // the returned future gets the result
     private <H extends WatchHandle> CompletableFuture<H> startAsync(Function<WatchDriver, H> consumer) {
-        CompletableFuture<H> future = new CompletableFuture<>();
+        CompletableFuture<H> future = new CallFuture<>();
         watches().subscriptions().beginAsync(spec).whenComplete((start, error) -> {
             if (error != null) {
                 future.completeExceptionally(causeOf(error));

@@ -12,10 +12,13 @@ import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.watch.WatchHandle;
 import io.holdfast.contract.OtherThread;
 import io.holdfast.contract.SharedCluster;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -87,6 +90,35 @@ class OwnersTest {
 
             assertThat(admitted.poll(1, TimeUnit.MINUTES)).isEqualTo(i == 0);
         }
+    }
+
+    @Test
+    void stagesOfOneFuture_shareNoHold() throws InterruptedException {
+        SharedQueue<Object> queue = client.queue(shared.name());
+        BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
+        CompletableFuture<Object> taken = queue.takeAsync();
+        for (CompletableFuture<?> gate : List.of(taken, taken.thenApply(item -> item))) {
+            CompletableFuture<?> unused = gate.thenRun(() -> admitted.add(lock.tryLock()));
+            unused = gate.handle((item, error) -> admitted.add(lock.tryLock()));
+            unused = gate.thenCompose(item -> lock.tryAcquireAsync(Duration.ZERO)).thenAccept(held -> admitted.add(held != null));
+        }
+        queue.put("go");
+
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> admitted.size() == 6);
+        assertThat(admitted).containsOnlyOnce(true);
+    }
+
+    @Test
+    void chainOfStages_isOneOwner_alsoInAStageThatRunsAtOnce() throws InterruptedException {
+        SharedQueue<Object> queue = client.queue(shared.name());
+        CompletableFuture<Object> taken = queue.takeAsync();
+        CompletableFuture<Integer> holds = taken.thenRun(lock::lock)
+                .thenCompose(nothing -> taken.thenApply(item -> lock.getHoldCount()))
+                .whenComplete((count, error) -> lock.unlock());
+        queue.put("go");
+
+        assertThat(holds).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
+        assertThat(lock.isLocked()).isFalse();
     }
 
     @Test
