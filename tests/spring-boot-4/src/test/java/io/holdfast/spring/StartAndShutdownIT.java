@@ -24,6 +24,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 @Timeout(120)
@@ -58,6 +59,31 @@ class StartAndShutdownIT {
             assertThat(job.get()).isFalse();
             assertThat(client.state()).isEqualTo(ConnectionState.CLOSED);
         });
+    }
+
+    @Test
+    void client_closesAfterAJobWithoutAPool_whoseDecoratorStays() {
+        SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
+        CountDownLatch begun = new CountDownLatch(1);
+        scheduler.setTaskDecorator(task -> () -> {
+            begun.countDown();
+            task.run();
+        });
+        runner.withBean("jobs", SimpleAsyncTaskScheduler.class, () -> scheduler)
+                .withBean(HoldfastClient.class, () -> Cluster.NODES.connect())
+                .run(context -> {
+                    HoldfastClient client = context.getBean(HoldfastClient.class);
+                    Future<Boolean> job = scheduler.submit(() -> {
+                        Cluster.await(() -> !scheduler.isActive());
+                        return client.newEvent().await(Duration.ofMillis(200));
+                    });
+                    begun.await();
+
+                    context.close();
+
+                    assertThat(job.get()).isFalse();
+                    assertThat(client.state()).isEqualTo(ConnectionState.CLOSED);
+                });
     }
 
     @Test

@@ -2,10 +2,12 @@
 package io.holdfast.spring.boot.internal;
 
 import io.holdfast.client.HoldfastClient;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -16,8 +18,11 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Closes the client beans in place of Spring, after all other beans and the tasks of their executors.
@@ -32,6 +37,10 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
     private final Set<String> takenOver = ConcurrentHashMap.newKeySet();
     private final List<HoldfastClient> clients = new CopyOnWriteArrayList<>();
     private final Map<String, ExecutorService> executors = new ConcurrentHashMap<>();
+
+    /** Threads that run a task of an executor without a pool, and the names of these beans. */
+    private final Map<Thread, String> unpooled = new ConcurrentHashMap<>();
+
     private volatile Duration timeout = Duration.ofSeconds(30);
 
     @Override
@@ -61,9 +70,35 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
             ExecutorService pool = poolOf(bean);
             if (pool != null) {
                 executors.put(name, pool);
+            } else if (bean instanceof SimpleAsyncTaskExecutor executor) {
+                track(executor, name);
             }
         }
         return bean;
+    }
+
+    /** Tracks the tasks of the executor that Boot uses for virtual threads. It has no getter for its decorator. */
+    private void track(SimpleAsyncTaskExecutor executor, String name) {
+        Field field = ReflectionUtils.findField(SimpleAsyncTaskExecutor.class, null, TaskDecorator.class);
+        if (field == null || !field.trySetAccessible()) {
+            LogFactory.getLog(ClientShutdown.class).warn("the client cannot wait for tasks at shutdown executor=" + name);
+            return;
+        }
+        TaskDecorator own = (TaskDecorator) ReflectionUtils.getField(field, executor);
+        executor.setTaskDecorator(task -> tracked(own == null ? task : own.decorate(task), name));
+    }
+
+    private Runnable tracked(Runnable task, String executor) {
+        return () -> {
+            boolean isOutermost = unpooled.putIfAbsent(Thread.currentThread(), executor) == null;
+            try {
+                task.run();
+            } finally {
+                if (isOutermost) {
+                    unpooled.remove(Thread.currentThread());
+                }
+            }
+        };
     }
 
     private static @Nullable ExecutorService poolOf(Object bean) {
@@ -93,16 +128,19 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
 
     /** Waits while a client may hold something, because Spring shuts many executors down without waiting for them. */
     private void awaitTasks() throws InterruptedException {
+        unpooled.remove(Thread.currentThread()); // a task may close the context
         long begun = System.nanoTime();
         while (clients.stream().anyMatch(client -> client.sessionId() != 0)) {
             executors.values().removeIf(pool -> !isFinishing(pool));
-            if (executors.isEmpty()) {
+            Set<String> busy = new TreeSet<>(executors.keySet());
+            busy.addAll(unpooled.values());
+            if (busy.isEmpty()) {
                 return;
             }
             if (Duration.ofNanos(System.nanoTime() - begun).compareTo(timeout) >= 0) {
                 LogFactory.getLog(ClientShutdown.class)
                         .warn("closing the client under running tasks, which lose their locks executors="
-                                + executors.keySet() + " holdfast.shutdown-timeout=" + timeout);
+                                + busy + " holdfast.shutdown-timeout=" + timeout);
                 return;
             }
             Thread.sleep(CHECK_MILLIS);
