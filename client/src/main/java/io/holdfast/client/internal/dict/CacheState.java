@@ -191,6 +191,11 @@ final class CacheState<K, V> {
         }
     }
 
+    /** Asks for a revision before a read needs it, because an outage may come first. Does not block. */
+    void catchUp(long wanted) {
+        follower.requestProgress(wanted);
+    }
+
     /** Returns whether the cache has all changes of this client, and no entry. Does not block. */
     boolean isKnownEmpty() {
         long stamp = readable;

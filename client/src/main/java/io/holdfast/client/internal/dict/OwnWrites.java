@@ -63,6 +63,9 @@ final class OwnWrites {
                                                 command.getDict(),
                                                 reply,
                                                 cache.state().isKnownEmpty()));
+                if (reply != null && isEffectUnknown(command.getDict(), reply)) {
+                    cache.state().catchUp(revision);
+                }
             }
         } else if (command.hasTransaction() && reply != null) {
             Transaction transaction = command.getTransaction();
@@ -80,6 +83,11 @@ final class OwnWrites {
                     .filter(cache -> cache.name().equals(command.getDelete().getName()))
                     .forEach(cache -> cache.state().written(revision, reply != null));
         }
+    }
+
+    /** Returns whether only the watch can show that a command has changed nothing. */
+    private static boolean isEffectUnknown(DictCommand command, Reply reply) {
+        return !reply.hasDict() && !command.hasPut() && !command.hasUpdate();
     }
 
     /** Returns whether a command may have changed the dict. A step that discards its result has an empty reply. */
