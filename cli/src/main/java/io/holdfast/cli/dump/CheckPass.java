@@ -2,6 +2,7 @@
 package io.holdfast.cli.dump;
 
 import io.holdfast.client.errors.NoSuchObjectException;
+import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Inspection;
@@ -35,6 +36,9 @@ final class CheckPass implements Pass {
     private long room;
 
     private boolean isShutDown;
+
+    /** Whether the current container exists, and the right to write it is not checked yet. */
+    private boolean isUnchecked;
 
     CheckPass(RawSession requests, Load.Existing existing) {
         this.requests = requests;
@@ -121,6 +125,28 @@ final class CheckPass implements Pass {
         } else if (!isDeclared) {
             declare(container, ttlNanos);
         }
+        isUnchecked = !container.isNew();
+        if (existing == Load.Existing.REPLACE) {
+            checkWrite(container, line);
+        }
+    }
+
+    /** The cluster checks the rights for both branches of a transaction, but not the kinds in one that does not run. */
+    private void checkWrite(Target container, long line) {
+        if (!isUnchecked) {
+            return;
+        }
+        isUnchecked = false;
+        Command.Builder command = Command.newBuilder();
+        command.getTransactionBuilder().addOtherwiseBuilder().getCommandBuilder().getDictBuilder().setObject(container.id()).getUpdateBuilder();
+        Supplier<Reply> reply = requests.send(command.build());
+        window.add(line, line, 0, () -> {
+            try {
+                Reply unused = reply.get();
+            } catch (ObjectDeletedException | UnsupportedOperationException expected) {
+                // The name has expired meanwhile, or the cluster has no transactions yet.
+            }
+        });
     }
 
     private void beginExistingQueue(Target container) {
@@ -154,6 +180,7 @@ final class CheckPass implements Pass {
     @Override
     public void add(Target container, Content content, long line) {
         rules.check(container.parameters, content);
+        checkWrite(container, line);
         if (content instanceof Content.Shutdown) {
             isShutDown = true;
         } else if (isShutDown) {

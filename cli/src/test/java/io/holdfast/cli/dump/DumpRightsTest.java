@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class DumpRightsTest {
     void user_loadsItsOwnDump() throws IOException {
         HoldfastClient before = holdfast.connect();
         before.withTtl(Duration.ofHours(1)).dict("ann/old/d").putAll(Map.of("own", 1, "foreign", before.list("bob")));
+        before.list("news");
         before.list("inbox").add("secret");
         Stream.of(
                         "role add ann",
@@ -67,6 +69,14 @@ class DumpRightsTest {
         Path file = Files.writeString(folder.resolve("dump"), dump + dump.replace("ann/", "inbox/"));
         run("load " + file + asAnn, 1);
         assertThat(errors.toString()).contains("'inbox/new/d'", "Nothing was loaded");
+
+        run("grant add ann read --prefix news --token-file " + root, 0);
+        Files.writeString(file, dump + "{\"object\":\"news\",\"parameters\":{\"list\":{}}}\n{\"value\":1}\n");
+        for (String option : List.of(" --merge", " --replace")) {
+            errors.getBuffer().setLength(0);
+            run("load " + file + option + asAnn, 1);
+            assertThat(errors.toString()).contains("lacks the right 'write'", "Nothing was loaded");
+        }
 
         run("load " + Files.writeString(file, dump) + asAnn, 0);
         run("load --replace " + file + asAnn, 0);
