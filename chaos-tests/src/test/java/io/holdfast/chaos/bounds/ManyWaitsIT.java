@@ -11,8 +11,10 @@ import io.holdfast.client.HoldfastClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -86,10 +88,28 @@ class ManyWaitsIT {
                     PATIENCE,
                     () -> waits.stream().allMatch(CompletableFuture::isDone) ? Optional.of(true) : Optional.empty(),
                     () -> waits.stream().filter(wait -> !wait.isDone()).count() + " waits have no outcome");
+            assertThat(waits.stream().map(ManyWaitsIT::outcome).distinct()).containsExactly(expectedOutcome(kind));
         } finally {
             waiting.forEach(HoldfastClient::close);
         }
         cluster.requireUnharmed();
+    }
+
+    private static String outcome(CompletableFuture<?> wait) {
+        try {
+            return Boolean.FALSE.equals(wait.join()) ? "timeout" : "success";
+        } catch (CompletionException e) {
+            return Objects.requireNonNull(e.getCause()).getClass().getSimpleName();
+        }
+    }
+
+    private static String expectedOutcome(WaitKind kind) {
+        return switch (kind.toString()) {
+            case "LOCK", "RLOCK", "ELECTION" -> "ObjectDeletedException";
+            case "QUEUE_TAKE", "QUEUE_PUT" -> "QueueShutDownException";
+            case "BARRIER" -> "BrokenBarrierException";
+            default -> "success";
+        };
     }
 
     private void awaitNoneWaiting(WaitKind kind, String name) {

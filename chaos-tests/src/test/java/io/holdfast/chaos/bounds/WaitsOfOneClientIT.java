@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,32 +73,19 @@ class WaitsOfOneClientIT {
     void barrier_whenAllPartiesAreOfOneClient_opens() {
         try (HoldfastClient client = cluster.connect()) {
             SharedBarrier barrier = client.barrier("waits/barrier", WAITS);
-            List<CompletableFuture<?>> parties = new ArrayList<>();
+            List<CompletableFuture<Integer>> parties = new ArrayList<>();
             for (int i = 0; i < WAITS; i++) {
                 parties.add(barrier.awaitAsync());
             }
 
             Await.answer(
                     PATIENCE,
-                    () -> parties.stream().allMatch(CompletableFuture::isDone)
-                                    || parties.stream().anyMatch(WaitsOfOneClientIT::isRefusedByName)
-                            ? Optional.of(true)
-                            : Optional.empty(),
-                    () -> barrier.getNumberWaiting() + " parties wait of " + WAITS + ", and none was refused");
-            barrier.reset(); // if some were refused, the others would wait forever
+                    () -> parties.stream().allMatch(CompletableFuture::isDone) ? Optional.of(true) : Optional.empty(),
+                    () -> barrier.getNumberWaiting() + " parties wait of " + WAITS);
+            assertThat(parties.stream().map(CompletableFuture::join).sorted().toList())
+                    .isEqualTo(IntStream.range(0, WAITS).boxed().toList());
         }
         cluster.requireUnharmed();
-    }
-
-    /** Returns whether the call was refused with the name of a limit. */
-    private static boolean isRefusedByName(CompletableFuture<?> call) {
-        try {
-            call.getNow(null);
-            return false;
-        } catch (CompletionException e) {
-            return e.getCause() instanceof ResourceExhaustedException refusal
-                    && refusal.getMessage().contains("limit");
-        }
     }
 
     private static void requireOutcomeOrRefusalByName(CompletableFuture<?> call) {
