@@ -138,7 +138,12 @@ final class CheckPass implements Pass {
         }
         isUnchecked = false;
         Command.Builder command = Command.newBuilder();
-        command.getTransactionBuilder().addOtherwiseBuilder().getCommandBuilder().getDictBuilder().setObject(container.id()).getUpdateBuilder();
+        command.getTransactionBuilder()
+                .addOtherwiseBuilder()
+                .getCommandBuilder()
+                .getDictBuilder()
+                .setObject(container.id())
+                .getUpdateBuilder();
         Supplier<Reply> reply = requests.send(command.build());
         window.add(line, line, 0, () -> {
             try {

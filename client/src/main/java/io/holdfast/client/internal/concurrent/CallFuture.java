@@ -74,12 +74,14 @@ public class CallFuture<T extends @Nullable Object> extends CompletableFuture<T>
     }
 
     @Override
-    public <U, V> CompletableFuture<V> thenCombine(CompletionStage<? extends U> other, BiFunction<? super T, ? super U, ? extends V> code) {
+    public <U, V> CompletableFuture<V> thenCombine(
+            CompletionStage<? extends U> other, BiFunction<? super T, ? super U, ? extends V> code) {
         return stage(code, chain -> super.thenCombine(other, (a, b) -> chain.call(() -> code.apply(a, b))));
     }
 
     @Override
-    public <U> CompletableFuture<Void> thenAcceptBoth(CompletionStage<? extends U> other, BiConsumer<? super T, ? super U> code) {
+    public <U> CompletableFuture<Void> thenAcceptBoth(
+            CompletionStage<? extends U> other, BiConsumer<? super T, ? super U> code) {
         return stage(code, chain -> super.thenAcceptBoth(other, (a, b) -> chain.run(() -> code.accept(a, b))));
     }
 

@@ -100,7 +100,8 @@ class OwnersTest {
         for (CompletableFuture<?> gate : List.of(taken, taken.thenApply(item -> item))) {
             CompletableFuture<?> unused = gate.thenRun(() -> admitted.add(lock.tryLock()));
             unused = gate.handle((item, error) -> admitted.add(lock.tryLock()));
-            unused = gate.thenCompose(item -> lock.tryAcquireAsync(Duration.ZERO)).thenAccept(held -> admitted.add(held != null));
+            unused = gate.thenCompose(item -> lock.tryAcquireAsync(Duration.ZERO))
+                    .thenAccept(held -> admitted.add(held != null));
         }
         queue.put("go");
 

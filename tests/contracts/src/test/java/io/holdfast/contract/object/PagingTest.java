@@ -25,7 +25,8 @@ class PagingTest {
     @ValueSource(ints = {0, 100, 101, 1_101})
     void iterator_returnsAll_althoughItRemovesTheLastRowOfAPage(int size) {
         List<Long> all = LongStream.rangeClosed(1, size).boxed().toList();
-        for (Collection<Object> each : List.<Collection<Object>>of(client.set(shared.name()), client.queue(shared.name()))) {
+        for (Collection<Object> each :
+                List.<Collection<Object>>of(client.set(shared.name()), client.queue(shared.name()))) {
             each.addAll(all);
             List<Object> seen = new ArrayList<>();
             for (Iterator<Object> rows = each.iterator(); rows.hasNext(); ) {
@@ -36,7 +37,8 @@ class PagingTest {
             }
 
             assertThat(seen).isEqualTo(all);
-            assertThat(each.toArray()).isEqualTo(all.stream().filter(row -> row % 100 != 0).toArray());
+            assertThat(each.toArray())
+                    .isEqualTo(all.stream().filter(row -> row % 100 != 0).toArray());
         }
     }
 }

@@ -81,7 +81,8 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
     private void track(SimpleAsyncTaskExecutor executor, String name) {
         Field field = ReflectionUtils.findField(SimpleAsyncTaskExecutor.class, null, TaskDecorator.class);
         if (field == null || !field.trySetAccessible()) {
-            LogFactory.getLog(ClientShutdown.class).warn("the client cannot wait for tasks at shutdown executor=" + name);
+            LogFactory.getLog(ClientShutdown.class)
+                    .warn("the client cannot wait for tasks at shutdown executor=" + name);
             return;
         }
         TaskDecorator own = (TaskDecorator) ReflectionUtils.getField(field, executor);
@@ -139,8 +140,8 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
             }
             if (Duration.ofNanos(System.nanoTime() - begun).compareTo(timeout) >= 0) {
                 LogFactory.getLog(ClientShutdown.class)
-                        .warn("closing the client under running tasks, which lose their locks executors="
-                                + busy + " holdfast.shutdown-timeout=" + timeout);
+                        .warn("closing the client under running tasks, which lose their locks executors=" + busy
+                                + " holdfast.shutdown-timeout=" + timeout);
                 return;
             }
             Thread.sleep(CHECK_MILLIS);
