@@ -37,7 +37,7 @@ final class CheckPass implements Pass {
 
     private boolean isShutDown;
 
-    /** Whether the current container exists, and the right to write it is not checked yet. */
+    /** True if the current container exists, and the right to write it is not checked yet. */
     private boolean isUnchecked;
 
     CheckPass(RawSession requests, Load.Existing existing) {
