@@ -173,12 +173,13 @@ def test_upgrade_keeps_the_cluster_version_until_it_is_raised(release):
     installed = release.api.get("configmaps/holdfast")
     del installed["metadata"]["resourceVersion"]
     (latest,) = planned()
+    assert planned("--set", "config.max-version=7") == ["7", "7"]
     earlier = copy.deepcopy(installed)
     del earlier["metadata"]["annotations"]["holdfast/cluster-version"]
     release.api.call("PUT", "configmaps/holdfast", earlier)
     try:
         assert planned() == ["8", "8"]
-        assert planned("--set", f"config.max-version={latest}") == [latest, latest]
+        assert planned("--set", f"config.max-version={latest}") == [latest]
     finally:
         release.api.call("PUT", "configmaps/holdfast", installed)
     assert release.metric(release.pods["holdfast-0"], "holdfast_cluster_version") == int(latest)

@@ -50,6 +50,7 @@ metadata:
 {{/* The ConfigMap with the CAs of each port that has one. */}}
 {{- define "holdfast.caBundles" -}}
 {{- $tls := .Values.tls -}}
+{{- if not .Values.insecure }}
 {{- with $tls.caConfigMap }}
 client: {{ quote . }}
 {{- end }}
@@ -57,17 +58,18 @@ client: {{ quote . }}
 raft: {{ quote . }}
 {{- end }}
 {{- end }}
+{{- end }}
 
 {{/*
-The cluster version that an upgrade keeps until the operator sets config.max-version; empty if there is none.
+The cluster version that an upgrade keeps until the operator raises config.max-version; empty if there is none.
 The chart of 0.3 has the version 8, and no annotation.
 */}}
 {{- define "holdfast.heldVersion" -}}
 {{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (include "holdfast.name" .) -}}
-{{- if and $installed (not (get (.Values.config | default dict) "max-version")) -}}
-{{- $version := dig "metadata" "annotations" "holdfast/cluster-version" "8" $installed | int -}}
-{{- if lt $version (int .Chart.Annotations.clusterVersion) }}{{ $version }}{{ end -}}
-{{- end -}}
+{{- $latest := .Chart.Annotations.clusterVersion -}}
+{{- $kept := dig "metadata" "annotations" "holdfast/cluster-version" (empty $installed | ternary $latest "8") $installed -}}
+{{- $version := get (.Values.config | default dict) "max-version" | default $kept | int -}}
+{{- if lt 0 $version | and (lt $version (int $latest)) }}{{ $version }}{{ end -}}
 {{- end }}
 
 {{/* The configuration without its nodes. */}}
@@ -93,7 +95,13 @@ The chart of 0.3 has the version 8, and no annotation.
 {{- with include "holdfast.heldVersion" . -}}
 {{- $_ := set $settings "max-version" (int .) -}}
 {{- end -}}
-{{- mergeOverwrite $settings (.Values.config | default dict) | toYaml -}}
+{{- $settings = mergeOverwrite $settings (.Values.config | default dict) -}}
+{{- /* The default of the chart's own image is left out, so that dropping it later restarts no pod. */ -}}
+{{- $isOwnImage := eq (.Values.image.tag | default .Chart.AppVersion) .Chart.AppVersion -}}
+{{- if and $isOwnImage (eq (get $settings "max-version" | toString) .Chart.Annotations.clusterVersion) -}}
+{{- $_ := unset $settings "max-version" -}}
+{{- end -}}
+{{- toYaml $settings -}}
 {{- end }}
 
 {{/* Fields of each pod. */}}

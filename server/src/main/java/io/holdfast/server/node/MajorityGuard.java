@@ -6,7 +6,9 @@ import io.holdfast.protocol.v1.NodeState;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.raft.PeerIds;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -17,7 +19,12 @@ final class MajorityGuard {
     /** Time without readiness after which this node serves no majority. It is far longer than an election. */
     private static final long UNREADY_MILLIS = 15_000;
 
+    /** Time within which two requests to stop mean that an operator stops the whole cluster. */
+    private static final long TOGETHER_MILLIS = 10_000;
+
+    private final Set<String> seenWithoutWait = new HashSet<>();
     private final Duration pause;
+    private long beganMillis = -1;
     private long readyAtMillis = -1;
 
     /** Creates a guard for which another node counts when it has run for {@code pause}. */
@@ -37,6 +44,9 @@ final class MajorityGuard {
     }
 
     boolean allowsStop(Identity self, List<Identity> others) {
+        if (beganMillis < 0) {
+            beganMillis = self.getUptimeMillis();
+        }
         if (self.getReady() || readyAtMillis < 0) {
             readyAtMillis = self.getUptimeMillis();
         }
@@ -48,9 +58,29 @@ final class MajorityGuard {
         }
         List<Identity> voters =
                 others.stream().filter(other -> votes(other, self)).toList();
-        // An update stops one node at a time. If two wait, an operator stops the whole cluster.
-        return voters.stream().anyMatch(other -> other.getReady() && other.getAwaitsStop())
-                || voters.stream().filter(this::isSteady).count() >= majority;
+        return isStopOfAll(self, voters)
+                || voters.stream()
+                                .filter(other -> isSteady(other) && !stopsFirst(other, self))
+                                .count()
+                        >= majority;
+    }
+
+    /** Returns whether another node has begun to wait just after this one. An update stops one node at a time. */
+    private boolean isStopOfAll(Identity self, List<Identity> voters) {
+        List<String> waiting = voters.stream()
+                .filter(other -> other.getReady() && other.getAwaitsStop())
+                .map(Identity::getNode)
+                .toList();
+        // Only a node that was seen without a wait counts: a rollback stops a second node while the first one waits.
+        boolean isTogether = self.getUptimeMillis() - beganMillis < TOGETHER_MILLIS
+                && waiting.stream().anyMatch(seenWithoutWait::contains);
+        voters.stream().filter(other -> !other.getAwaitsStop()).forEach(other -> seenWithoutWait.add(other.getNode()));
+        return isTogether;
+    }
+
+    private static boolean stopsFirst(Identity other, Identity self) {
+        return other.getAwaitsStop()
+                && (!self.getAwaitsStop() || other.getNode().compareTo(self.getNode()) > 0);
     }
 
     private static boolean votes(Identity node, Identity self) {

@@ -53,7 +53,22 @@ class MajorityGuardTest {
         assertThat(allows(node("removed"))).isTrue();
         assertThat(allows(node("a").clearPeers().addPeers("a~1").addPeers("b~1")))
                 .isTrue();
+    }
+
+    @Test
+    void twoStopsTogether_stopTheCluster() {
+        assertThat(allows(node("a"), node("b"))).isFalse();
         assertThat(allows(node("a"), node("b").setAwaitsStop(true))).isTrue();
+    }
+
+    @Test
+    void rollbackDuringAWait_stopsNeitherNode_andLaterOneAtATime() {
+        assertThat(allows(node("b"), node("a").setAwaitsStop(true))).isFalse();
+        assertThat(allows(node("b"), node("a"))).isFalse();
+        Identity.Builder later = node("b").setAwaitsStop(true).setUptimeMillis(40_000);
+        assertThat(allows(later, node("a").setAwaitsStop(true))).isFalse();
+        assertThat(allows(later, node("a"), node("c").setAwaitsStop(true))).isFalse();
+        assertThat(allows(later, node("a").setAwaitsStop(true), node("c"))).isTrue();
     }
 
     @Test
