@@ -78,8 +78,8 @@ public final class Scene {
             String prefix,
             long seed,
             Consumer<String> longWaits) {
-        this.random = new Random(seed);
-        this.actions = new Actions(model, random);
+        this.random = new Random(~seed);
+        this.actions = new Actions(model, new Random(seed));
         this.host = new Actor(client, prefix);
         this.performer = new Performer(host, guests);
         this.journal = new Journal(host);

@@ -51,6 +51,10 @@ final class ObservedWorker extends SessionsGrpc.SessionsImplBase implements Auto
     private final Worker worker;
 
     ObservedWorker(String address, Workload workload, Path folder) throws IOException {
+        this(address, workload, folder, Long.getLong("seed", 1));
+    }
+
+    ObservedWorker(String address, Workload workload, Path folder, long seed) throws IOException {
         this.folder = folder;
         node = RawSession.channel(address);
         proxy = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -71,7 +75,7 @@ final class ObservedWorker extends SessionsGrpc.SessionsImplBase implements Auto
         HoldfastClient client = program.connect(workload.name());
         Recorder recorder = new Recorder(new HistoryFile(folder, "worker"), workload.name(), client::sessionId);
         recorder.noteAt(origin, "run/origin", "origin", ""); // the times of a history count from its first record
-        worker = new Worker(program, client, workload, recorder, Long.getLong("seed", 1));
+        worker = new Worker(program, client, workload, recorder, seed);
     }
 
     void step() {

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(600)
 class PairCoverageTest {
+    /** The default needs about 150 steps, and some seeds more than 500. */
+    private static final long SEED = Long.getLong("seed", 7);
+
     private static final int ROUNDS = 60;
     private static final int STEPS = 25;
 
@@ -32,7 +35,8 @@ class PairCoverageTest {
         Set<Pair> missing = Pair.all();
         try (HoldfastTestCluster cluster =
                         HoldfastTestCluster.builder().nodes(1).start();
-                ObservedWorker worker = new ObservedWorker(cluster.connectString(), new MixedWorkload(), folder)) {
+                ObservedWorker worker =
+                        new ObservedWorker(cluster.connectString(), new MixedWorkload(), folder, SEED)) {
             for (int round = 0; round < ROUNDS && !missing.isEmpty(); round++) {
                 IntStream.range(0, STEPS).forEach(step -> worker.step());
                 History history = HistoryReader.read(folder, System.nanoTime());
