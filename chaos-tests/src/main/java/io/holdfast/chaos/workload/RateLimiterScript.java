@@ -20,5 +20,10 @@ final class RateLimiterScript implements Script {
         trial.expect("reserve", new Reservation(true, Duration.ZERO, 0), () -> limiter.reserve(2, Trial.LONG));
         trial.expect("reserve more", false, limiter::tryAcquire);
         trial.expect("reserve with another key", true, limiter.forKey("other")::tryAcquire);
+        trial.expect(
+                "raise the burst",
+                () -> limiter.setRate(new Rate(1, Duration.ofDays(1), 3)),
+                true,
+                limiter::tryAcquire);
     }
 }
