@@ -108,11 +108,11 @@ class RulesTest {
 
     @Test
     void checkersAndHistories_useNoClassOfTheProduct() throws IOException {
-        for (String name : List.of("checker", "history", "part")) {
+        for (String name : List.of("checker", "history", "model", "part")) {
             try (Stream<Path> files = Files.list(Path.of("src/main/java/io/holdfast/chaos", name))) {
                 for (Path file : files.toList()) {
                     assertThat(Files.readString(file))
-                            .doesNotContainPattern("io\\.holdfast\\.(?!chaos\\.(checker|history|part))");
+                            .doesNotContainPattern("io\\.holdfast\\.(?!chaos\\.(checker|history|model|part))");
                 }
             }
         }
