@@ -151,7 +151,9 @@ class Recorded:
             result, kind, detail = None, "FAIL" if name == "acquire" else "INFO", "interrupted"
         except Exception as error:
             is_refused = isinstance(error, REFUSALS) or getattr(error, "bound", "") == "disk.low"
-            recorder.write("FAIL" if is_refused else "INFO", self.key, name, (), repr(error), number)
+            # A condition reports the lost session as a lost lock, although the command may have been applied.
+            is_open = name in ("wait", "signal") and isinstance(error.__cause__, errors.SessionLostError)
+            recorder.write("FAIL" if is_refused and not is_open else "INFO", self.key, name, (), repr(error), number)
             if not is_refused and not isinstance(error, errors.SessionLostError):
                 recorder.error(name, traceback.format_exc())
             raise CallFailedError from error
