@@ -26,7 +26,7 @@
   <modules>
     <module>tests/source-checks</module>
     <module>protocol</module>
-    <module>modules/tls</module>
+    <module>tls</module>
     <module>tests/patches</module>
     <module>statemachine</module>
     <module>conf</module>

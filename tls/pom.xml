@@ -8,7 +8,6 @@
     <groupId>io.holdfast</groupId>
     <artifactId>holdfast-parent</artifactId>
     <version>0.4.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>holdfast-tls</artifactId>
