@@ -25,6 +25,8 @@ import io.holdfast.protocol.v1.SetQuery;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.dict.DictQueryHandler;
+import io.holdfast.statemachine.dict.DictTables;
+import io.holdfast.statemachine.queue.QueueTables;
 import io.holdfast.statemachine.ratelimiter.RateLimiterMachine;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
@@ -139,7 +141,7 @@ public final class ContainerEntries {
             return new Entry(key, value, facts.build(), 0);
         }
         View view = state.context.view();
-        DictRow dict = view.require(Tables.DICTS, Tables.DICTS.key(object));
+        DictRow dict = view.require(DictTables.DICTS, DictTables.DICTS.key(object));
         DictEntryRow row = Objects.requireNonNull(DictQueryHandler.find(view, dict, key));
         if (row.getDeadline() != 0) {
             facts.setLeftNanos(left(row.getDeadline()));
@@ -235,18 +237,18 @@ public final class ContainerEntries {
         View view = state.context.view();
         QueueRow queue = view.require(Tables.QUEUES, Tables.QUEUES.key(object));
         String[] parts = (after.contains("-") ? after : after + "-").split("-", 2);
-        Key given = Tables.QUEUE_DELAYED.key(queue.getContents(), position(parts[0]), position(parts[1]));
+        Key given = QueueTables.QUEUE_DELAYED.key(queue.getContents(), position(parts[0]), position(parts[1]));
         Key from = QueryHandler.max(given, Key.of(queue.getDelayedFrom()));
-        Key to = Tables.QUEUE_DELAYED.key(queue.getContents()).afterPrefix();
+        Key to = QueueTables.QUEUE_DELAYED.key(queue.getContents()).afterPrefix();
         List<Entry> items = new ArrayList<>();
-        for (var item : view.some(Tables.QUEUE_DELAYED, from, to, PAGE)) {
+        for (var item : view.some(QueueTables.QUEUE_DELAYED, from, to, PAGE)) {
             var facts = ContentEntry.newBuilder()
                     .setDeliveries(item.row().getDeliveries())
                     .setLeftNanos(left(item.key().number(1)));
             items.add(new Entry(Conditions.of(item.key().number(2)), item.row().getValue(), facts.build(), 0));
             from = item.key().next();
         }
-        Optional<Key> next = view.scan(Tables.QUEUE_DELAYED, from, to, 1).stream()
+        Optional<Key> next = view.scan(QueueTables.QUEUE_DELAYED, from, to, 1).stream()
                 .map(View.Row::key)
                 .findAny();
         return new Page(

@@ -99,7 +99,7 @@ public final class Kinds implements KindRegistry {
         };
     }
 
-    /** Returns all tables of the store. */
+    @Override
     public List<Table<?>> tables() {
         Stream<Table<?>> ofKinds = Stream.of(Kind.values())
                 .filter(kind -> kind != Kind.KIND_UNSPECIFIED && kind != Kind.UNRECOGNIZED)

@@ -10,6 +10,7 @@
  *   <li>a package per kind of object, for example {@code lock}; they do not depend on each other;
  *   <li>{@code cells}: typed cells, which values and arrays share;
  *   <li>{@code core}: the application of one entry: its context, sessions, waiters, timers and references;
+ *   <li>{@code usage}, {@code access} and {@code history}: quotas, rights, and the events for watches;
  *   <li>{@code values}: the value model;
  *   <li>{@code store}: typed tables in RocksDB; {@code rows} and {@code log}: the generated messages.
  * </ol>

@@ -36,6 +36,7 @@ class ArchitectureTest {
             ROOT + ".values",
             ROOT + ".access",
             ROOT + ".history",
+            ROOT + ".usage",
             ROOT + ".core",
             ROOT + ".cells");
 

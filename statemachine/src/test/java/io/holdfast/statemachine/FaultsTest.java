@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.statemachine.core.ApplyListener;
+import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
@@ -118,9 +119,9 @@ class FaultsTest {
                 """);
         long contents = script.object("D").value();
         lose(
-                Tables.DICT_ENTRIES,
+                DictTables.DICT_ENTRIES,
                 script.view()
-                        .scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(contents), 1)
+                        .scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(contents), 1)
                         .get(0)
                         .key());
         script.play("""
@@ -129,7 +130,7 @@ class FaultsTest {
                 a value.addGet V 1     | a 1
                 """);
         assertThat(script.view().scan(Tables.SWEEPS, Tables.SWEEPS.key(), 1)).isEmpty();
-        assertThat(script.view().scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(), 1))
+        assertThat(script.view().scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(), 1))
                 .isEmpty();
     }
 

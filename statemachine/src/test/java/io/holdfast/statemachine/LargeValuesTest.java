@@ -10,7 +10,9 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.namespace.NamespaceDsl;
+import io.holdfast.statemachine.namespace.NamespaceTables;
 import io.holdfast.statemachine.queue.QueueDsl;
+import io.holdfast.statemachine.queue.QueueTables;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.value.ValueDsl;
@@ -56,7 +58,7 @@ class LargeValuesTest {
         }
         script.work(FEW_MEBI);
         script.call(a, QueueDsl.clear(queue));
-        requireGoneLittleByLittle(Tables.QUEUE_ITEMS, 12);
+        requireGoneLittleByLittle(QueueTables.QUEUE_ITEMS, 12);
     }
 
     @Test
@@ -68,7 +70,7 @@ class LargeValuesTest {
         }
         script.work(FEW_MEBI);
         script.play("a delete N | a true");
-        requireGoneLittleByLittle(Tables.NAMESPACE_ATTRIBUTES, 12);
+        requireGoneLittleByLittle(NamespaceTables.NAMESPACE_ATTRIBUTES, 12);
     }
 
     @Test
@@ -77,7 +79,7 @@ class LargeValuesTest {
         ObjectId queue = script.object("Q");
         script.call(a, QueueDsl.put(queue, Collections.nCopies(150, TestValues.integer(1)), null));
         script.call(a, QueueDsl.clear(queue));
-        assertThat(rows(Tables.QUEUE_ITEMS)).isZero();
+        assertThat(rows(QueueTables.QUEUE_ITEMS)).isZero();
         assertThat(rows(Tables.SWEEPS)).isZero();
     }
 
@@ -107,7 +109,7 @@ class LargeValuesTest {
             before = size;
         }
         assertThat(script.inspect(queue).getQueue().getSize()).isEqualTo(most + 1);
-        assertThat(rows(Tables.QUEUE_DELIVERIES)).isZero();
+        assertThat(rows(QueueTables.QUEUE_DELIVERIES)).isZero();
     }
 
     @Test

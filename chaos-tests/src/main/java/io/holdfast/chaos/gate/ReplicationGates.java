@@ -133,7 +133,7 @@ final class ReplicationGates implements Gates {
                     inStateMachine("store/RocksStore.java", "checkpoint.createCheckpoint(folder.toString());", """
                     checkpoint.createCheckpoint(folder.toString());
                     try (RocksDB copy = RocksDB.open(folder.toString())) {
-                        byte table = Tables.VALUES.prefix();
+                        byte table = io.holdfast.statemachine.value.ValueMachine.VALUES.prefix();
                         copy.deleteRange(new byte[] {table}, new byte[] {(byte) (table + 1)});
                         copy.flush(new org.rocksdb.FlushOptions());
                     }

@@ -5,7 +5,6 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.statemachine.rows.ArrayChunkRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.Selection;
 import java.util.Collections;
@@ -39,7 +38,7 @@ final class ArrayChunks {
         int place = 0;
         while (place < bits.length) {
             long chunk = chunk(cells.at(place));
-            ArrayChunkRow row = view.get(Tables.ARRAY_CHUNKS, key(chunk));
+            ArrayChunkRow row = view.get(ArrayTables.ARRAY_CHUNKS, key(chunk));
             for (; place < bits.length && chunk(cells.at(place)) == chunk; place++) {
                 bits[place] = row == null ? 0 : row.getCells(cell(cells.at(place)));
             }
@@ -56,12 +55,12 @@ final class ArrayChunks {
             for (; place < cells.count() && chunk(cells.at(place)) == chunk; place++) {
                 row.setCells(cell(cells.at(place)), bits.applyAsLong(place));
             }
-            rows.upsert(Tables.ARRAY_CHUNKS, key(chunk), row.build());
+            rows.upsert(ArrayTables.ARRAY_CHUNKS, key(chunk), row.build());
         }
     }
 
     private ArrayChunkRow.Builder chunkToChange(long chunk) {
-        ArrayChunkRow row = view.get(Tables.ARRAY_CHUNKS, key(chunk));
+        ArrayChunkRow row = view.get(ArrayTables.ARRAY_CHUNKS, key(chunk));
         if (row != null) {
             return row.toBuilder();
         }
@@ -84,6 +83,6 @@ final class ArrayChunks {
     }
 
     private Key key(long chunk) {
-        return Tables.ARRAY_CHUNKS.key(object.value(), chunk);
+        return ArrayTables.ARRAY_CHUNKS.key(object.value(), chunk);
     }
 }

@@ -30,7 +30,6 @@ import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.ArrayRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.values.Selection;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Rules of Array: a fixed number of cells, whose values always fit the typecode of the array. */
 public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
     public ArrayMachine() {
-        super(Kind.KIND_ARRAY, Tables.ARRAYS, ArrayCommand::getObject);
+        super(Kind.KIND_ARRAY, ArrayTables.ARRAYS, ArrayCommand::getObject, ArrayTables.ARRAY_CHUNKS);
     }
 
     @Override
@@ -198,7 +197,7 @@ public final class ArrayMachine extends TypedMachine<ArrayRow, ArrayCommand> {
     /** Removes chunks of a deleted array. */
     @Override
     public SweepProgress sweep(ApplyContext context, Contents contents, long array, @Nullable Key from, int limit) {
-        return context.sweeps().remove(Tables.ARRAY_CHUNKS, array, from, limit, row -> {});
+        return context.sweeps().remove(ArrayTables.ARRAY_CHUNKS, array, from, limit, row -> {});
     }
 
     @Override

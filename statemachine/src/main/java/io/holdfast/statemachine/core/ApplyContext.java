@@ -4,6 +4,7 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.statemachine.store.Rows;
+import io.holdfast.statemachine.usage.UsageLedger;
 
 /**
  * Context of the log entry that is being applied, with the parts of the state machine that all kinds share. It is the
@@ -16,7 +17,7 @@ public final class ApplyContext extends EntryContext {
     private final Sessions sessions = new Sessions(this);
     private final Guards guards = new Guards(this);
     private final Timers timers = new Timers(this);
-    private final UsageLedger usage = new UsageLedger(this, () -> access().policy());
+    private final UsageLedger usage;
     private final Feeds feeds = new Feeds(this);
     private final Events events = new Events(this, feeds);
 
@@ -36,6 +37,7 @@ public final class ApplyContext extends EntryContext {
     ApplyContext(Rows rows, KindRegistry kinds) {
         super(rows);
         this.kinds = kinds;
+        this.usage = new UsageLedger(this, kinds.tables(), access::policy);
     }
 
     /** Returns the sessions and what they hold. */

@@ -9,6 +9,7 @@ import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.usage.UsageLedger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -34,6 +34,7 @@ import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.UnsupportedTableException;
 import io.holdfast.statemachine.store.View;
+import io.holdfast.statemachine.usage.UsageLedger;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -128,8 +129,7 @@ public final class EntryApplier {
                 || context.deferred().isPending()
                 || context.access().isRevoking()
                 || Migration.isRunning(meta)
-                || UsageCount.isRunning(meta)
-                || context.usage().quotas().isCounting()
+                || context.usage().isCounting(meta)
                 || Backlog.length(meta) > 0;
         return isWorkLeft ? 0 : context.timers().earliest();
     }
@@ -151,7 +151,10 @@ public final class EntryApplier {
         context.begin(index, term, now, meta, WorkBudget.of(entry, meta));
         context.events().seal();
         raiseVersion(entry.getVersion());
-        long migrationWork = migration.resume() + context.usage().resumeCount();
+        long migrationWork = migration.resume();
+        if (!context.isMigrating()) { // until then, the work of a read may differ between replicas
+            migrationWork += context.usage().resumeCount(context.budget().migration());
+        }
         context.limitWork(context.budget().timers());
         fireTimers();
         context.deferred().resume();
@@ -266,7 +269,10 @@ public final class EntryApplier {
         try {
             outcome = switch (request.getRequestCase()) {
                 case ACCESS -> context.access().change(request.getUser(), request.getAccess());
-                case QUOTA -> context.usage().quotas().change(policy(), request.getUser(), request.getQuota());
+                case QUOTA -> {
+                    Refusal refusal = context.usage().quotas().change(policy(), request.getUser(), request.getQuota());
+                    yield refusal == null ? CommandOutcome.acknowledged() : new CommandOutcome.Refused(refusal);
+                }
                 case FORCE_RELEASE, REQUEST_NOT_SET ->
                     run(new Caller(request.getUser(), 0), forcedRelease(request.getForceRelease()));
             };
@@ -321,7 +327,17 @@ public final class EntryApplier {
     private CommandOutcome attempt(Caller caller, SessionCommand item) {
         EntryContext.Savepoint savepoint = context.savepoint();
         try {
-            return context.usage().charge(caller, item, run(caller, item.getCommand()), savepoint);
+            CommandOutcome outcome = run(caller, item.getCommand());
+            boolean succeeded = outcome instanceof CommandOutcome.Done done
+                    && done.reply().getTransaction().getSucceeded();
+            Refusal refusal = !item.getLowDisk().isEmpty() && Feeds.isCreation(context, outcome)
+                    ? UsageLedger.lowDiskRefusal(item.getLowDisk()) // no quota counts a feed
+                    : context.usage().charge(caller, item, succeeded);
+            if (refusal == null) {
+                return outcome;
+            }
+            context.rollback(savepoint);
+            return context.limitReached(refusal);
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -6,6 +6,7 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Guard;
+import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.SessionEnded;
 import io.holdfast.statemachine.rows.MetaRow;
@@ -14,6 +15,7 @@ import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.StoreException;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.usage.UsageLedger;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>A kernel has one context, which it uses for all entries, so that no command allocates one. Only the thread that
  * applies entries may use it.
  */
-public abstract class EntryContext {
+public abstract class EntryContext implements UsageLedger.Entry {
     private static final Logger LOG = LoggerFactory.getLogger(EntryContext.class);
 
     private final Rows rows;
@@ -155,6 +157,7 @@ public abstract class EntryContext {
     // The rows.
 
     /** Returns the rows of the state, with the changes that the entry has made so far. */
+    @Override
     public Rows rows() {
         return rows;
     }
@@ -210,13 +213,20 @@ public abstract class EntryContext {
     }
 
     /** Returns the row with the counters of sessions and of received and applied items, to be changed. */
-    MetaRow.Builder meta() {
+    @Override
+    public MetaRow.Builder meta() {
         return meta;
     }
 
     /** Returns the result of the entry, to be completed. */
     ApplyResult result() {
         return result;
+    }
+
+    /** Counts a refusal by a limit for the metrics, and returns it as an outcome. */
+    public CommandOutcome limitReached(Refusal refusal) {
+        result.addLimitReached(refusal.getBound());
+        return new CommandOutcome.Refused(refusal);
     }
 
     void sessionOpened(SessionId opened) {
@@ -274,6 +284,7 @@ public abstract class EntryContext {
      * @param task names the part in the log of the node
      * @return whether the part was applied
      */
+    @Override
     public boolean attempt(String task, Runnable part) {
         Savepoint savepoint = savepoint();
         try {

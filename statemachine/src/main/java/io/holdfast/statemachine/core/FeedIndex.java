@@ -5,6 +5,7 @@ import io.holdfast.protocol.v1.Feed;
 import io.holdfast.statemachine.history.FeedRules;
 import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.usage.Quotas;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -14,6 +14,7 @@ import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
+import io.holdfast.statemachine.usage.Quotas;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -42,7 +42,6 @@ final class History {
         this.context = context;
         this.feeds = feeds;
         this.accounts = new HistoryAccounts(context.rows());
-        context.rows().neverCache(Tables.HISTORY); // a row is read once, minutes later
     }
 
     /** Continues from the state in the store. */

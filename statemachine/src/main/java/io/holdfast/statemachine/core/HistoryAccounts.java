@@ -34,7 +34,6 @@ final class HistoryAccounts {
 
     HistoryAccounts(Rows rows) {
         this.rows = rows;
-        rows.neverCache(Tables.HISTORY_LINKS);
     }
 
     /** Continues from the state in the store. */

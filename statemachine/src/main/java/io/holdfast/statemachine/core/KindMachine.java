@@ -3,6 +3,7 @@ package io.holdfast.statemachine.core;
 
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
@@ -80,9 +81,7 @@ public interface KindMachine {
     }
 
     /** Returns the tables that the package of the kind declares. It may also return some of {@code Tables}. */
-    default List<Table<?>> tables() {
-        return List.of();
-    }
+    List<Table<?>> tables();
 
     // References and contents.
 
@@ -135,6 +134,11 @@ public interface KindMachine {
      */
     default void serveWaiters(ApplyContext context, ObjectId object) {
         throw new IllegalStateException("the " + object + " has no waiters");
+    }
+
+    /** Returns whether a command that was just parked waits for nothing but its own work. */
+    default boolean waitsAlone(View view, Command parked) {
+        return false;
     }
 
     /** Derives from a waiter what the first release did not store for it. The object may be deleted. */

@@ -5,11 +5,16 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.statemachine.access.Call;
+import io.holdfast.statemachine.store.Table;
+import java.util.List;
 
 /** Access to the machines of all kinds. The state machine registers them in one place, above this package. */
 public interface KindRegistry {
     /** Returns the machine of the kind. */
     KindMachine of(Kind kind);
+
+    /** Returns all tables of the store. */
+    List<Table<?>> tables();
 
     /**
      * Returns the kind of the object that the parameters describe; KIND_UNSPECIFIED if this version does not know it.

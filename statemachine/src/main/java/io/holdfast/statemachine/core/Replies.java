@@ -13,6 +13,7 @@ import io.holdfast.statemachine.core.CommandOutcome.Parked;
 import io.holdfast.statemachine.core.CommandOutcome.Refused;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.CanonicalRows;
+import io.holdfast.statemachine.store.KernelUsage;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Tables;
@@ -259,7 +260,7 @@ public final class Replies {
         if (full.getSerializedSize() > LARGE_BYTES) {
             context.rows().insertUnread(Tables.LARGE_REPLIES, largeKey(key), full); // as new as its row in REPLIES
             reply = context.version() >= ClusterVersions.QUOTAS
-                    ? UsageRules.withUsageOf(full, withoutContent(full)).toBuilder()
+                    ? KernelUsage.withUsageOf(full, withoutContent(full)).toBuilder()
                             .setContentBytes(full.getSerializedSize())
                             .build()
                     : withoutContent(full);

@@ -6,6 +6,7 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
@@ -17,8 +18,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.CommandOutcome.Done;
 import io.holdfast.statemachine.core.CommandOutcome.Refused;
-import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -188,11 +187,9 @@ public final class Transactions {
 
     /** Returns whether a parked command waits for no other one, so that it would be parked in each attempt. */
     private boolean isTooLargeForAStep(Command parked) {
-        if (!parked.hasList() || context.version() < ClusterVersions.LARGE_STEP_REFUSALS) {
-            return false;
-        }
-        Key list = Tables.LISTS.key(parked.getList().getObject());
-        return context.rows().require(Tables.LISTS, list).getWaiters().getLength() == 1;
+        return context.version() >= ClusterVersions.LARGE_STEP_REFUSALS
+                && parked.hasList()
+                && context.machine(Kind.KIND_LIST).waitsAlone(context.rows(), parked);
     }
 
     /** Returns whether permits of a rate limiter are not usable now, which is when the other steps take effect. */

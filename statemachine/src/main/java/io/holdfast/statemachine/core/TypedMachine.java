@@ -13,6 +13,7 @@ import io.holdfast.statemachine.store.View;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Base of the machines of all kinds. Each object has one <i>head row</i>, under its id in the table of its kind. The
@@ -26,17 +27,20 @@ import java.util.function.ToLongFunction;
 public abstract class TypedMachine<R extends MessageLite, C> implements KindMachine {
     private final Kind kind;
     private final Table<R> table;
+    private final List<Table<?>> tables;
     private final ToLongFunction<C> objectOf;
 
-    protected TypedMachine(Kind kind, Table<R> table, ToLongFunction<C> objectOf) {
+    protected TypedMachine(Kind kind, Table<R> table, ToLongFunction<C> objectOf, Table<?>... further) {
+        this.tables =
+                Stream.concat(Stream.<Table<?>>of(table), Stream.of(further)).toList();
         this.kind = kind;
         this.table = table;
         this.objectOf = objectOf;
     }
 
     @Override
-    public List<Table<?>> tables() {
-        return List.of(table);
+    public final List<Table<?>> tables() {
+        return tables;
     }
 
     /** Applies a command, or refuses it if its object does not exist or is of another kind. */

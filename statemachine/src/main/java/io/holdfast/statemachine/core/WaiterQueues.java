@@ -13,6 +13,7 @@ import io.holdfast.statemachine.rows.ParkedRow;
 import io.holdfast.statemachine.rows.WaitQueue;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.ParkedValues;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;

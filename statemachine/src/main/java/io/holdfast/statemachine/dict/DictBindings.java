@@ -13,7 +13,10 @@ import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.rows.SessionEndRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.RowUsage;
+import io.holdfast.statemachine.store.RowWeight;
 import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Table.Buffering;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
@@ -26,11 +29,12 @@ import java.util.List;
  */
 record DictBindings(ApplyContext context, ObjectId object) {
     /** Keys of bound entries: {@code contents | session | order -> DictOrderRow}. */
-    static final Table<DictOrderRow> DICT_BINDINGS =
-            new Table<>(75, "DICT_BINDINGS", DictOrderRow.parser(), ClusterVersions.BOUND_ENTRIES);
+    static final Table<DictOrderRow> DICT_BINDINGS = Table.of(
+                    75, "DICT_BINDINGS", DictOrderRow.parser(), ClusterVersions.BOUND_ENTRIES)
+            .with(RowUsage.none(), RowWeight.of(DictOrderRow::getKey), Buffering.CACHED);
     /** Sessions that have bound entries: {@code object | session -> DictHolderRow}. */
     static final Table<DictHolderRow> DICT_HOLDERS =
-            new Table<>(76, "DICT_HOLDERS", DictHolderRow.parser(), ClusterVersions.BOUND_ENTRIES);
+            Table.withoutValues(76, "DICT_HOLDERS", DictHolderRow.parser(), ClusterVersions.BOUND_ENTRIES);
 
     /** Rows that are read at once while a session ends. */
     private static final int CHUNK_ROWS = 64;

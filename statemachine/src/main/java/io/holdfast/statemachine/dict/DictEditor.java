@@ -22,7 +22,6 @@ import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
@@ -55,7 +54,7 @@ final class DictEditor {
     private DictRow dict;
 
     DictEditor(ApplyContext context, ObjectId object, DictRow dict) {
-        this(context, Tables.DICTS, object, dict);
+        this(context, DictTables.DICTS, object, dict);
     }
 
     /** Creates an editor for an object whose head row is in this table. */
@@ -74,7 +73,7 @@ final class DictEditor {
     /** Returns the entry of the key; null if there is none. */
     @Nullable
     DictEntryRow find(Value key) {
-        return context.rows().get(Tables.DICT_ENTRIES, entryKey(stored(key)));
+        return context.rows().get(DictTables.DICT_ENTRIES, entryKey(stored(key)));
     }
 
     private Value stored(Value key) {
@@ -105,7 +104,7 @@ final class DictEditor {
         if (previous == null) {
             append(key, entry);
         } else {
-            context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), entry);
+            context.rows().upsert(DictTables.DICT_ENTRIES, entryKey(key), entry);
             unbind(previous);
             removeExpiry(previous);
             releaseLater(previous);
@@ -120,18 +119,18 @@ final class DictEditor {
     }
 
     private void append(Value key, DictEntryRow entry) {
-        context.rows().insertUnread(Tables.DICT_ENTRIES, entryKey(key), entry); // the caller has searched for it
+        context.rows().insertUnread(DictTables.DICT_ENTRIES, entryKey(key), entry); // the caller has searched for it
         if (Fingerprints.isIn(key)) {
             context.rows()
                     .insert(
-                            Tables.DICT_ENTRIES,
+                            DictTables.DICT_ENTRIES,
                             DictKeys.alias(dict.getContents(), key.getFingerprint()),
                             DictEntryRow.newBuilder().setValue(key).build());
         }
         context.rows()
                 .insertUnread( // the order is new
-                        Tables.DICT_ORDER,
-                        Tables.DICT_ORDER.key(dict.getContents(), entry.getOrder()),
+                        DictTables.DICT_ORDER,
+                        DictTables.DICT_ORDER.key(dict.getContents(), entry.getOrder()),
                         DictOrderRow.newBuilder().setKey(key).build());
         if (dict.getSorted()) {
             dict = SortedKeys.including(dict, key);
@@ -154,9 +153,11 @@ final class DictEditor {
         context.events().removed(object, key, cause);
         if (!previous.getKeyFingerprint().isEmpty()) {
             context.rows()
-                    .delete(Tables.DICT_ENTRIES, DictKeys.alias(dict.getContents(), previous.getKeyFingerprint()));
+                    .delete(DictTables.DICT_ENTRIES, DictKeys.alias(dict.getContents(), previous.getKeyFingerprint()));
         }
-        context.rows().deleteUnread(Tables.DICT_ORDER, Tables.DICT_ORDER.key(dict.getContents(), previous.getOrder()));
+        context.rows()
+                .deleteUnread(
+                        DictTables.DICT_ORDER, DictTables.DICT_ORDER.key(dict.getContents(), previous.getOrder()));
         removeExpiry(previous);
         releaseLater(previous);
         unbind(previous);
@@ -174,7 +175,7 @@ final class DictEditor {
             return null;
         }
         Value key = dict.getSorted() ? SortedKeys.outermost(context.rows(), dict, isFirst) : lastInserted();
-        DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
+        DictEntryRow entry = context.rows().require(DictTables.DICT_ENTRIES, entryKey(key));
         dict = dict.getSorted()
                 ? SortedKeys.narrowed(dict, key, isFirst)
                 : dict.toBuilder().setOrderBound(entry.getOrder()).build();
@@ -183,9 +184,9 @@ final class DictEditor {
     }
 
     private Value lastInserted() {
-        Key from = Tables.DICT_ORDER.key(dict.getContents());
-        Key to = Tables.DICT_ORDER.key(dict.getContents(), dict.getOrderBound() + 1);
-        View.Row<DictOrderRow> last = context.rows().last(Tables.DICT_ORDER, from, to);
+        Key from = DictTables.DICT_ORDER.key(dict.getContents());
+        Key to = DictTables.DICT_ORDER.key(dict.getContents(), dict.getOrderBound() + 1);
+        View.Row<DictOrderRow> last = context.rows().last(DictTables.DICT_ORDER, from, to);
         if (last == null) {
             throw new IllegalStateException("the " + object + " has entries, but DICT_ORDER has no row");
         }
@@ -266,7 +267,7 @@ final class DictEditor {
                 write(bindings().removeHolder(dict, session));
             }
             for (Value key : keys) {
-                DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
+                DictEntryRow entry = context.rows().require(DictTables.DICT_ENTRIES, entryKey(key));
                 long deadline = bindings().keptUntil(entry);
                 if (deadline == 0) {
                     remove(key, entry, EntryRemoved.Cause.SESSION);
@@ -286,7 +287,7 @@ final class DictEditor {
     private void keep(Value key, DictEntryRow bound, long deadline) {
         DictEntryRow kept =
                 bound.toBuilder().clearSession().setDeadline(deadline).build();
-        context.rows().upsert(Tables.DICT_ENTRIES, entryKey(key), kept);
+        context.rows().upsert(DictTables.DICT_ENTRIES, entryKey(key), kept);
         unbind(bound);
         removeExpiry(bound);
         addExpiry(key, kept);
@@ -297,7 +298,7 @@ final class DictEditor {
     private void addExpiry(Value key, DictEntryRow entry) {
         context.rows()
                 .upsert(
-                        Tables.DICT_EXPIRIES,
+                        DictTables.DICT_EXPIRIES,
                         expiryKey(dict.getContents(), entry),
                         DictExpiryRow.newBuilder().setKey(key).build());
         if (dict.getAlarm() == 0 || entry.getDeadline() < dict.getAlarm()) {
@@ -307,7 +308,7 @@ final class DictEditor {
 
     private void removeExpiry(DictEntryRow entry) {
         if (entry.getDeadline() != 0) {
-            context.rows().deleteUnread(Tables.DICT_EXPIRIES, expiryKey(dict.getContents(), entry));
+            context.rows().deleteUnread(DictTables.DICT_EXPIRIES, expiryKey(dict.getContents(), entry));
         }
     }
 
@@ -315,20 +316,20 @@ final class DictEditor {
     void expire() {
         write(dict.toBuilder().clearAlarm().build());
         long contents = dict.getContents();
-        Key from = Tables.DICT_EXPIRIES.key(contents, dict.getExpiredTo());
-        Key to = Tables.DICT_EXPIRIES.key(contents, context.now() + 1);
+        Key from = DictTables.DICT_EXPIRIES.key(contents, dict.getExpiredTo());
+        Key to = DictTables.DICT_EXPIRIES.key(contents, context.now() + 1);
         long weight = 0;
         for (View.Row<DictExpiryRow> due : due(from, to)) {
             Value key = due.row().getKey();
-            DictEntryRow entry = context.rows().require(Tables.DICT_ENTRIES, entryKey(key));
+            DictEntryRow entry = context.rows().require(DictTables.DICT_ENTRIES, entryKey(key));
             remove(key, entry, EntryRemoved.Cause.EXPIRY);
             weight += ValueWeight.moved(entry.getValue());
             if (weight >= Limits.PAGE_BYTES && context.version() >= ClusterVersions.VALUE_WEIGHTS) {
                 break;
             }
         }
-        Key end = Tables.DICT_EXPIRIES.key(contents).afterPrefix();
-        List<View.Row<DictExpiryRow>> next = context.rows().scan(Tables.DICT_EXPIRIES, from, end, 1);
+        Key end = DictTables.DICT_EXPIRIES.key(contents).afterPrefix();
+        List<View.Row<DictExpiryRow>> next = context.rows().scan(DictTables.DICT_EXPIRIES, from, end, 1);
         long deadline = next.isEmpty() ? Timers.NEVER : next.get(0).key().number(1);
         write(dict.toBuilder()
                 .setExpiredTo(Math.min(deadline, context.now() + 1))
@@ -342,7 +343,7 @@ final class DictEditor {
     private List<View.Row<DictExpiryRow>> due(Key from, Key to) {
         return context.rows()
                 .scan(
-                        Tables.DICT_EXPIRIES,
+                        DictTables.DICT_EXPIRIES,
                         from,
                         to,
                         context.affordableRows(ENTRY_WORK, EXPIRED_AT_ONCE),
@@ -365,21 +366,21 @@ final class DictEditor {
      * does.
      */
     static SweepProgress sweep(ApplyContext context, long contents, @Nullable Key from, int limit) {
-        Key order = Tables.DICT_ORDER.key(contents);
+        Key order = DictTables.DICT_ORDER.key(contents);
         Key place = from == null ? order : from;
-        Key expiries = Tables.DICT_EXPIRIES.key(contents);
+        Key expiries = DictTables.DICT_EXPIRIES.key(contents);
         if (place.startsWith(order)) {
-            SweepProgress swept = context.sweeps().remove(Tables.DICT_ORDER, contents, from, limit, row -> {});
+            SweepProgress swept = context.sweeps().remove(DictTables.DICT_ORDER, contents, from, limit, row -> {});
             return swept.orThen(expiries);
         }
-        Key entries = Tables.DICT_ENTRIES.key(contents);
+        Key entries = DictTables.DICT_ENTRIES.key(contents);
         if (place.startsWith(expiries)) {
-            SweepProgress swept = context.sweeps().remove(Tables.DICT_EXPIRIES, contents, from, limit, row -> {});
+            SweepProgress swept = context.sweeps().remove(DictTables.DICT_EXPIRIES, contents, from, limit, row -> {});
             return swept.orThen(entries);
         }
         return context.sweeps()
                 .remove(
-                        Tables.DICT_ENTRIES,
+                        DictTables.DICT_ENTRIES,
                         contents,
                         from,
                         limit,
@@ -396,6 +397,6 @@ final class DictEditor {
     }
 
     private static Key expiryKey(long contents, DictEntryRow entry) {
-        return Tables.DICT_EXPIRIES.key(contents, entry.getDeadline(), entry.getOrder());
+        return DictTables.DICT_EXPIRIES.key(contents, entry.getDeadline(), entry.getOrder());
     }
 }

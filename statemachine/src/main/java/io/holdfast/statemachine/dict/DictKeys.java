@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +40,10 @@ final class DictKeys {
 
     /** Returns the form in which the dict has the key; the key itself if the dict has no equal one. */
     static Value stored(View view, DictRow dict, Value key) {
-        if (!Fingerprints.isIn(key) || view.get(Tables.DICT_ENTRIES, entry(dict, key)) != null) {
+        if (!Fingerprints.isIn(key) || view.get(DictTables.DICT_ENTRIES, entry(dict, key)) != null) {
             return key;
         }
-        DictEntryRow alias = view.get(Tables.DICT_ENTRIES, alias(dict.getContents(), key.getFingerprint()));
+        DictEntryRow alias = view.get(DictTables.DICT_ENTRIES, alias(dict.getContents(), key.getFingerprint()));
         return alias == null ? key : alias.getValue();
     }
 
@@ -52,11 +51,11 @@ final class DictKeys {
     static Key entry(DictRow dict, Value key) {
         return dict.getSorted()
                 ? SortedKeys.rowKey(dict, key.getTextBytes())
-                : Tables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key));
+                : DictTables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key));
     }
 
     /** Returns the row key of the alias of a fingerprint. */
     static Key alias(long contents, ByteString fingerprint) {
-        return Tables.DICT_ENTRIES.key(contents, ALIAS.concat(fingerprint).toByteArray());
+        return DictTables.DICT_ENTRIES.key(contents, ALIAS.concat(fingerprint).toByteArray());
     }
 }

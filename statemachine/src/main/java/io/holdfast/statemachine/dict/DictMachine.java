@@ -36,11 +36,8 @@ import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +47,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     public DictMachine() {
-        super(Kind.KIND_DICT, Tables.DICTS, DictCommand::getObject);
+        super(
+                Kind.KIND_DICT,
+                DictTables.DICTS,
+                DictCommand::getObject,
+                DictTables.DICT_ENTRIES,
+                DictTables.DICT_ORDER,
+                DictTables.DICT_EXPIRIES,
+                DictBindings.DICT_BINDINGS,
+                DictBindings.DICT_HOLDERS);
     }
 
     @Override
@@ -271,11 +276,6 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     }
 
     @Override
-    public List<Table<?>> tables() {
-        return List.of(Tables.DICTS, DictBindings.DICT_BINDINGS, DictBindings.DICT_HOLDERS);
-    }
-
-    @Override
     public boolean destroy(ApplyContext context, ObjectId object) {
         DictEditor entries = entries(context, object);
         entries.abandon();
@@ -309,9 +309,9 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
 
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        Key all = Tables.DICT_ENTRIES.key(require(view, object).getContents());
+        Key all = DictTables.DICT_ENTRIES.key(require(view, object).getContents());
         return ReferencePage.of(
-                view, Tables.DICT_ENTRIES, all, from, limit, row -> ValueRules.references(row.getValue()));
+                view, DictTables.DICT_ENTRIES, all, from, limit, row -> ValueRules.references(row.getValue()));
     }
 
     @Override

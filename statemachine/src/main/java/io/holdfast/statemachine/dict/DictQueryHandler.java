@@ -21,7 +21,6 @@ import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
@@ -76,13 +75,13 @@ public final class DictQueryHandler {
         }
         int max = Math.min(page.getLimit(), PAGE_ENTRIES);
         DictEntries.Builder entries = DictEntries.newBuilder();
-        Key end = Tables.DICT_ORDER.key(dict.getContents()).afterPrefix();
+        Key end = DictTables.DICT_ORDER.key(dict.getContents()).afterPrefix();
         long after = page.getAfter();
         long bytes = 0;
         while (entries.getEntriesCount() < max && bytes < Limits.PAGE_BYTES) {
             int wanted = Math.min(CHUNK_ROWS, max - entries.getEntriesCount());
-            Key from = Tables.DICT_ORDER.key(dict.getContents(), after).next();
-            List<View.Row<DictOrderRow>> rows = view.scan(Tables.DICT_ORDER, from, end, wanted, Limits.KEY_BYTES);
+            Key from = DictTables.DICT_ORDER.key(dict.getContents(), after).next();
+            List<View.Row<DictOrderRow>> rows = view.scan(DictTables.DICT_ORDER, from, end, wanted, Limits.KEY_BYTES);
             for (View.Row<DictOrderRow> row : rows) {
                 MapEntry entry = entry(view, dict, row.row().getKey());
                 add(entries, entry);
@@ -102,7 +101,7 @@ public final class DictQueryHandler {
 
     private static void addLifetimes(ReadContext context, DictRow dict, DictEntries.Builder page) {
         for (MapEntry entry : page.getEntriesList()) {
-            DictEntryRow row = context.view().require(Tables.DICT_ENTRIES, DictKeys.entry(dict, entry.getKey()));
+            DictEntryRow row = context.view().require(DictTables.DICT_ENTRIES, DictKeys.entry(dict, entry.getKey()));
             page.addLifetimesBuilder()
                     .setTtlNanos(row.getDeadline() == 0 ? 0 : Math.max(1, row.getDeadline() - context.now()))
                     .setBound(row.getSession() != 0);
@@ -177,14 +176,14 @@ public final class DictQueryHandler {
         Key entry = DictKeys.entry(dict, key);
         return MapEntry.newBuilder()
                 .setKey(key)
-                .setValue(view.require(Tables.DICT_ENTRIES, entry).getValue())
+                .setValue(view.require(DictTables.DICT_ENTRIES, entry).getValue())
                 .build();
     }
 
     /** Returns the row of a valid key; null if the dict has none. */
     public static @Nullable DictEntryRow find(View view, DictRow dict, Value key) {
         Value stored = DictKeys.stored(view, dict, key);
-        return view.get(Tables.DICT_ENTRIES, DictKeys.entry(dict, stored));
+        return view.get(DictTables.DICT_ENTRIES, DictKeys.entry(dict, stored));
     }
 
     private static Answer.@Nullable Builder refusal(DictRow dict, Value key) {

@@ -31,7 +31,6 @@ import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
             Value.newBuilder().setNull(NullValue.NULL_VALUE).build();
 
     public SetMachine() {
-        super(Kind.KIND_SET, Tables.SETS, SetCommand::getObject);
+        super(Kind.KIND_SET, DictTables.SETS, SetCommand::getObject);
     }
 
     @Override
@@ -56,7 +55,7 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
         if (command.hasIfVersion() && command.getIfVersion() != set.getVersion()) {
             return new CommandOutcome.Done(Reply.newBuilder().setSet(reply));
         }
-        DictEditor elements = new DictEditor(context, Tables.SETS, object, set);
+        DictEditor elements = new DictEditor(context, DictTables.SETS, object, set);
         CommandOutcome refusal = switch (command.getOperationCase()) {
             case UPDATE -> update(context, elements, command.getUpdate());
             case POP -> {

@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,10 +62,11 @@ final class SortedKeys {
         Key to = range.hasTo() ? min(end, rowKey(dict, range.getTo())) : end;
         if (!range.getDescending()) {
             Key begin = last == null ? from : last.next();
-            return begin.compareTo(to) < 0 ? view.some(Tables.DICT_ENTRIES, begin, to, limit) : List.of();
+            return begin.compareTo(to) < 0 ? view.some(DictTables.DICT_ENTRIES, begin, to, limit) : List.of();
         }
         Key before = last == null ? to : last;
-        View.Row<DictEntryRow> row = from.compareTo(before) < 0 ? view.last(Tables.DICT_ENTRIES, from, before) : null;
+        View.Row<DictEntryRow> row =
+                from.compareTo(before) < 0 ? view.last(DictTables.DICT_ENTRIES, from, before) : null;
         return row == null ? List.of() : List.of(row);
     }
 
@@ -87,7 +87,7 @@ final class SortedKeys {
 
     /** Returns the row key for the UTF-8 bytes of a key, or for a bound. */
     static Key rowKey(DictRow dict, ByteString text) {
-        return Tables.DICT_ENTRIES.key(dict.getContents(), text.toByteArray());
+        return DictTables.DICT_ENTRIES.key(dict.getContents(), text.toByteArray());
     }
 
     private static Key min(Key one, Key other) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LatchMachine extends BroadcastMachine<LatchRow, LatchCommand> {
     /** Latches: {@code object -> LatchRow}. */
-    static final Table<LatchRow> LATCHES = new Table<>(43, "LATCHES", LatchRow.parser(), ClusterVersions.FIRST);
+    static final Table<LatchRow> LATCHES = Table.withoutValues(43, "LATCHES", LatchRow.parser(), ClusterVersions.FIRST);
 
     public LatchMachine() {
         super(Kind.KIND_LATCH, LATCHES, LatchCommand::getObject);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.list;
 
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.ListCommand;
+import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.ParkedValues;
 import io.holdfast.statemachine.core.Timeout;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
@@ -15,7 +16,8 @@ import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.WaitQueue;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.ParkedValues;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queue of commands to one list. The first command takes several entries ({@link IncrementalCommand}), the others wait
@@ -30,7 +32,7 @@ final class ListCommandQueue {
     ListCommandQueue(ApplyContext context, ObjectId object) {
         this.context = context;
         this.object = object;
-        this.key = Tables.LISTS.key(object.value());
+        this.key = ListTables.LISTS.key(object.value());
     }
 
     /** Parks the current command at the end of the queue, or refuses it. */
@@ -51,7 +53,7 @@ final class ListCommandQueue {
     void serve() {
         for (boolean begun = false; ; begun = true) {
             // The references that the last command released may have been the last ones to the list.
-            ListRow list = context.rows().get(Tables.LISTS, key);
+            ListRow list = context.rows().get(ListTables.LISTS, key);
             Waiter first = list == null ? null : context.waiters().first(object, list.getWaiters());
             if (list == null || first == null) {
                 return;
@@ -76,7 +78,7 @@ final class ListCommandQueue {
         CommandOutcome refusal =
                 list.getCondemned() ? WaiterQueues.deleted() : context.waiters().grantRefusal(first);
         if (refusal == null) {
-            refusal = context.usage().repeatRefusal(object, list, first.row().getList());
+            refusal = repeatRefusal(list, first.row().getList().getRepeat().getTimes());
         }
         if (refusal != null) {
             end(list, first, refusal);
@@ -85,6 +87,13 @@ final class ListCommandQueue {
         } else {
             begin(list, first);
         }
+    }
+
+    /** Checks the quota for a repetition. Other parked commands have been charged for the values that they add. */
+    private @Nullable CommandOutcome repeatRefusal(ListRow list, long times) {
+        boolean grows = times > 1 && times <= Limits.LIST_REARRANGED && list.getBytes() <= Limits.LIST_REARRANGED_BYTES;
+        Refusal refusal = grows ? context.usage().growthRefusal(object, ListTables.usage(list) * (times - 1)) : null;
+        return refusal == null ? null : context.limitReached(refusal);
     }
 
     /** Begins the command that has become the first, and completes it in this entry if it is short. */
@@ -118,7 +127,7 @@ final class ListCommandQueue {
     }
 
     private void grant(ListEditor elements, Waiter first, CommandOutcome outcome) {
-        ListRow list = context.rows().require(Tables.LISTS, key);
+        ListRow list = context.rows().require(ListTables.LISTS, key);
         WaitQueue rest = context.waiters().grant(list.getWaiters(), first, outcome);
         write(list.toBuilder().setWaiters(rest).clearWork());
         elements.settle();
@@ -135,7 +144,7 @@ final class ListCommandQueue {
 
     /** Ends the wait of a command, which may be the one in progress. */
     void end(Waiter waiter, Waiter.End end) {
-        ListRow list = context.rows().require(Tables.LISTS, key);
+        ListRow list = context.rows().require(ListTables.LISTS, key);
         boolean isFirst = list.getWaiters().getHead() == waiter.ticket();
         ListRow.Builder after = list.toBuilder();
         if (isFirst) {
@@ -166,6 +175,6 @@ final class ListCommandQueue {
     }
 
     private void write(ListRow.Builder list) {
-        context.write(Tables.LISTS, object, list.build());
+        context.write(ListTables.LISTS, object, list.build());
     }
 }

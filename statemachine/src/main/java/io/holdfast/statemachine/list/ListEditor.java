@@ -11,7 +11,6 @@ import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
 import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.ListWork;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.values.ValueRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,7 +154,7 @@ final class ListEditor {
 
     private void write(ListRow.Builder row) {
         list = row.setVersion(context.revision()).build();
-        context.write(Tables.LISTS, object, list);
+        context.write(ListTables.LISTS, object, list);
         context.events().changed(object);
     }
 

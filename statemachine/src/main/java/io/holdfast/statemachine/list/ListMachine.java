@@ -3,6 +3,7 @@ package io.holdfast.statemachine.list;
 
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.ListCommand;
@@ -17,7 +18,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.ParkedValues;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.ReferencePage;
 import io.holdfast.statemachine.core.SweepProgress;
@@ -26,6 +26,7 @@ import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.ParkedValues;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
     public ListMachine() {
-        super(Kind.KIND_LIST, Tables.LISTS, ListCommand::getObject);
+        super(Kind.KIND_LIST, ListTables.LISTS, ListCommand::getObject, ListTables.LIST_NODES);
     }
 
     @Override
@@ -198,14 +199,14 @@ public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
     /** Traces the values of parked commands, then the elements, because values move only in this direction. */
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        Key elements = Tables.LIST_NODES.key(require(view, object).getContents());
+        Key elements = ListTables.LIST_NODES.key(require(view, object).getContents());
         if (!view.isOfFirstRelease()
                 && (from == null || from.compareTo(Tables.WAITERS.key().afterPrefix()) < 0)) {
             Key waiters = Tables.WAITERS.key(object.value());
             return ReferencePage.of(view, Tables.WAITERS, waiters, from, limit, ListMachine::references)
                     .orThen(elements);
         }
-        return ReferencePage.of(view, Tables.LIST_NODES, elements, from, limit, ListNodes::references);
+        return ReferencePage.of(view, ListTables.LIST_NODES, elements, from, limit, ListNodes::references);
     }
 
     private static List<ObjectId> references(WaiterRow waiter) {
@@ -231,6 +232,12 @@ public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
     @Override
     public void endWait(ApplyContext context, Waiter waiter, Waiter.End end) {
         new ListCommandQueue(context, waiter.object()).end(waiter, end);
+    }
+
+    @Override
+    public boolean waitsAlone(View view, Command parked) {
+        ListRow list = require(view, new ObjectId(parked.getList().getObject()));
+        return list.getWaiters().getLength() == 1;
     }
 
     @Override

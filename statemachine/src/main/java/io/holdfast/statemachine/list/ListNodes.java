@@ -6,7 +6,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.rows.ListChild;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import java.util.ArrayList;
@@ -142,11 +141,11 @@ final class ListNodes {
     }
 
     ListNodeRow node(long number) {
-        return required(number, view.get(Tables.LIST_NODES, key(number)));
+        return required(number, view.get(ListTables.LIST_NODES, key(number)));
     }
 
     private ListNodeRow nodeOnce(long number) {
-        return required(number, view.getOnce(Tables.LIST_NODES, key(number)));
+        return required(number, view.getOnce(ListTables.LIST_NODES, key(number)));
     }
 
     private ListNodeRow required(long number, @Nullable ListNodeRow node) {
@@ -157,7 +156,7 @@ final class ListNodes {
     }
 
     Key key(long number) {
-        return Tables.LIST_NODES.key(contents, number);
+        return ListTables.LIST_NODES.key(contents, number);
     }
 
     static boolean isInner(ListNodeRow node) {

@@ -5,7 +5,6 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.rows.ListNodeRow;
-import io.holdfast.statemachine.store.Tables;
 import java.util.List;
 
 /**
@@ -51,11 +50,11 @@ final class ListSweep {
                 ListNodeRow rest = ListNodeRow.newBuilder()
                         .addAllChildren(node.getChildrenList().subList(removed, node.getChildrenCount()))
                         .build();
-                context.rows().update(Tables.LIST_NODES, nodes.key(number), rest);
+                context.rows().update(ListTables.LIST_NODES, nodes.key(number), rest);
                 return false;
             }
         }
-        context.rows().delete(Tables.LIST_NODES, nodes.key(number));
+        context.rows().delete(ListTables.LIST_NODES, nodes.key(number));
         List<ObjectId> references = ListNodes.references(node);
         references.forEach(reference -> context.references().release(reference));
         context.rows().spend(node.getElementsCount()); // each element is read, to find its references

@@ -5,7 +5,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.rows.ListChild;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.store.Rows;
-import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -58,7 +57,7 @@ final class ListTree {
      */
     private void growRoot(List<ListChild> tops) {
         long moved = ++lastNode;
-        rows.insert(Tables.LIST_NODES, nodes.key(moved), nodes.node(ListNodes.ROOT));
+        rows.insert(ListTables.LIST_NODES, nodes.key(moved), nodes.node(ListNodes.ROOT));
         List<ListChild> children = new ArrayList<>(tops);
         children.set(0, tops.get(0).toBuilder().setNode(moved).build());
         while (children.size() > MAX) {
@@ -78,7 +77,7 @@ final class ListTree {
             if (!ListNodes.isInner(root)) {
                 return;
             }
-            rows.delete(Tables.LIST_NODES, nodes.key(only));
+            rows.delete(ListTables.LIST_NODES, nodes.key(only));
             write(ListNodes.ROOT, root);
         }
     }
@@ -158,7 +157,7 @@ final class ListTree {
                 .addAllChildren(other.getChildrenList())
                 .addAllElements(other.getElementsList())
                 .build();
-        rows.delete(Tables.LIST_NODES, nodes.key(Math.min(first.getNode(), second.getNode())));
+        rows.delete(ListTables.LIST_NODES, nodes.key(Math.min(first.getNode(), second.getNode())));
         return write(Math.max(first.getNode(), second.getNode()), both);
     }
 
@@ -194,12 +193,12 @@ final class ListTree {
     }
 
     private List<ListChild> empty(long number) {
-        rows.delete(Tables.LIST_NODES, nodes.key(number));
+        rows.delete(ListTables.LIST_NODES, nodes.key(number));
         return List.of();
     }
 
     private ListChild write(long number, ListNodeRow node) {
-        rows.upsert(Tables.LIST_NODES, nodes.key(number), node);
+        rows.upsert(ListTables.LIST_NODES, nodes.key(number), node);
         return ListNodes.child(number, node);
     }
 

@@ -21,7 +21,7 @@ import io.holdfast.statemachine.store.Tables;
 final class LockKeys {
     /** Lock tables: {@code object -> LockTableRow}. */
     static final Table<LockTableRow> LOCK_TABLES =
-            new Table<>(83, "LOCK_TABLES", LockTableRow.parser(), ClusterVersions.LOCK_TABLES);
+            Table.withoutValues(83, "LOCK_TABLES", LockTableRow.parser(), ClusterVersions.LOCK_TABLES);
 
     private LockKeys() {}
 

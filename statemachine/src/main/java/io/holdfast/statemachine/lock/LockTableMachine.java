@@ -29,8 +29,6 @@ import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.LockTableRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.KeyLocks;
-import io.holdfast.statemachine.store.Table;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +40,8 @@ public final class LockTableMachine extends TypedMachine<LockTableRow, LockComma
     private final LockMachine locks;
 
     public LockTableMachine(LockMachine locks) {
-        super(Kind.KIND_LOCK_TABLE, LockKeys.LOCK_TABLES, LockCommand::getObject);
+        super(Kind.KIND_LOCK_TABLE, LockKeys.LOCK_TABLES, LockCommand::getObject, KeyLocks.LOCK_KEYS);
         this.locks = locks;
-    }
-
-    @Override
-    public List<Table<?>> tables() {
-        return List.of(LockKeys.LOCK_TABLES, KeyLocks.LOCK_KEYS);
     }
 
     @Override

@@ -16,7 +16,10 @@ import io.holdfast.statemachine.rows.ReadSessionRow;
 import io.holdfast.statemachine.rows.ReadTokenRow;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.RowUsage;
+import io.holdfast.statemachine.store.RowWeight;
 import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Table.Buffering;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
@@ -30,12 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadGrants {
     /** Grants by owner: {@code read grants | session | tag -> LockRow}. */
-    static final Table<LockRow> READ_GRANTS =
-            new Table<>(88, "READ_GRANTS", LockRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
+    static final Table<LockRow> READ_GRANTS = Table.of(
+                    88, "READ_GRANTS", LockRow.parser(), ClusterVersions.READ_WRITE_LOCKS)
+            .with(RowUsage.none(), RowWeight.of(LockRow::getProclaimed), Buffering.CACHED);
 
     /** Sessions with grants, which spare each release a scan: {@code read grants | session -> ReadSessionRow}. */
     static final Table<ReadSessionRow> READ_SESSIONS =
-            new Table<>(89, "READ_SESSIONS", ReadSessionRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
+            Table.withoutValues(89, "READ_SESSIONS", ReadSessionRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
 
     private ReadGrants() {}
 

@@ -29,9 +29,7 @@ import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +46,13 @@ public final class ReadWriteLockMachine extends TypedMachine<LockRow, LockComman
     private final LockMachine writer;
 
     public ReadWriteLockMachine(LockMachine writer) {
-        super(Kind.KIND_READ_WRITE_LOCK, Tables.LOCKS, LockCommand::getObject);
+        super(
+                Kind.KIND_READ_WRITE_LOCK,
+                Tables.LOCKS,
+                LockCommand::getObject,
+                ReadGrants.READ_GRANTS,
+                ReadGrants.READ_SESSIONS);
         this.writer = writer;
-    }
-
-    @Override
-    public List<Table<?>> tables() {
-        return List.of(ReadGrants.READ_GRANTS, ReadGrants.READ_SESSIONS);
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.rows.NamespaceAttributeRow;
 import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import org.jspecify.annotations.Nullable;
 
 /** Changes one namespace while a command is applied. It keeps the rows, the size and the references consistent. */
@@ -35,10 +34,10 @@ final class NamespaceEditor {
         NamespaceAttributeRow row =
                 NamespaceAttributeRow.newBuilder().setValue(value).build();
         if (previous == null) {
-            context.rows().insertUnread(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
+            context.rows().insertUnread(NamespaceTables.NAMESPACE_ATTRIBUTES, key(name), row);
             resize(1);
         } else {
-            context.rows().upsert(Tables.NAMESPACE_ATTRIBUTES, key(name), row);
+            context.rows().upsert(NamespaceTables.NAMESPACE_ATTRIBUTES, key(name), row);
             release(context, previous);
         }
     }
@@ -49,7 +48,7 @@ final class NamespaceEditor {
         if (previous == null) {
             return false;
         }
-        context.rows().delete(Tables.NAMESPACE_ATTRIBUTES, key(name));
+        context.rows().delete(NamespaceTables.NAMESPACE_ATTRIBUTES, key(name));
         resize(-1);
         if (context.events().areWanted()) {
             context.events().removed(object, text(name), EntryRemoved.Cause.COMMAND);
@@ -75,11 +74,16 @@ final class NamespaceEditor {
     /** Removes rows of contents that no namespace has any more. */
     static SweepProgress sweep(ApplyContext context, long contents, @Nullable Key from, int limit) {
         return context.sweeps()
-                .remove(Tables.NAMESPACE_ATTRIBUTES, contents, from, limit, attribute -> release(context, attribute));
+                .remove(
+                        NamespaceTables.NAMESPACE_ATTRIBUTES,
+                        contents,
+                        from,
+                        limit,
+                        attribute -> release(context, attribute));
     }
 
     private @Nullable NamespaceAttributeRow find(String name) {
-        return context.rows().get(Tables.NAMESPACE_ATTRIBUTES, key(name));
+        return context.rows().get(NamespaceTables.NAMESPACE_ATTRIBUTES, key(name));
     }
 
     private static Value text(String name) {
@@ -91,7 +95,7 @@ final class NamespaceEditor {
     }
 
     private void write(NamespaceRow row) {
-        context.write(Tables.NAMESPACES, object, row);
+        context.write(NamespaceTables.NAMESPACES, object, row);
     }
 
     private static void release(ApplyContext context, NamespaceAttributeRow attribute) {
@@ -99,6 +103,6 @@ final class NamespaceEditor {
     }
 
     private Key key(String name) {
-        return Tables.NAMESPACE_ATTRIBUTES.key(namespace.getContents(), name);
+        return NamespaceTables.NAMESPACE_ATTRIBUTES.key(namespace.getContents(), name);
     }
 }

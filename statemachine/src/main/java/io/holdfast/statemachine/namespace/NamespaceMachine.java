@@ -21,7 +21,6 @@ import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,11 @@ import org.jspecify.annotations.Nullable;
 /** Rules of Namespace: attributes, which are values under names. They are in a table of their own, ordered by name. */
 public final class NamespaceMachine extends TypedMachine<NamespaceRow, NamespaceCommand> {
     public NamespaceMachine() {
-        super(Kind.KIND_NAMESPACE, Tables.NAMESPACES, NamespaceCommand::getObject);
+        super(
+                Kind.KIND_NAMESPACE,
+                NamespaceTables.NAMESPACES,
+                NamespaceCommand::getObject,
+                NamespaceTables.NAMESPACE_ATTRIBUTES);
     }
 
     @Override
@@ -85,9 +88,14 @@ public final class NamespaceMachine extends TypedMachine<NamespaceRow, Namespace
 
     @Override
     public ReferencePage trace(View view, ObjectId object, @Nullable Key from, int limit) {
-        Key all = Tables.NAMESPACE_ATTRIBUTES.key(require(view, object).getContents());
+        Key all = NamespaceTables.NAMESPACE_ATTRIBUTES.key(require(view, object).getContents());
         return ReferencePage.of(
-                view, Tables.NAMESPACE_ATTRIBUTES, all, from, limit, row -> ValueRules.references(row.getValue()));
+                view,
+                NamespaceTables.NAMESPACE_ATTRIBUTES,
+                all,
+                from,
+                limit,
+                row -> ValueRules.references(row.getValue()));
     }
 
     @Override

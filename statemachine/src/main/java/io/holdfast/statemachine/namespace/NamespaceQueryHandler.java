@@ -18,7 +18,6 @@ import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.rows.NamespaceAttributeRow;
 import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueWeight;
 import java.util.List;
@@ -60,7 +59,9 @@ public final class NamespaceQueryHandler {
     }
 
     private static @Nullable NamespaceAttributeRow find(View view, NamespaceRow namespace, String name) {
-        return view.get(Tables.NAMESPACE_ATTRIBUTES, Tables.NAMESPACE_ATTRIBUTES.key(namespace.getContents(), name));
+        return view.get(
+                NamespaceTables.NAMESPACE_ATTRIBUTES,
+                NamespaceTables.NAMESPACE_ATTRIBUTES.key(namespace.getContents(), name));
     }
 
     private static Answer.Builder page(View view, NamespaceRow namespace, NamespacePage page) {
@@ -70,17 +71,17 @@ public final class NamespaceQueryHandler {
                     "A page must have 1 to " + Limits.PAGE_ROWS + " attributes, not " + page.getLimit() + ".");
         }
         NamespaceAttributes.Builder attributes = NamespaceAttributes.newBuilder();
-        Key all = Tables.NAMESPACE_ATTRIBUTES.key(namespace.getContents());
+        Key all = NamespaceTables.NAMESPACE_ATTRIBUTES.key(namespace.getContents());
         Key from = page.getAfter().isEmpty()
                 ? all
-                : Tables.NAMESPACE_ATTRIBUTES
+                : NamespaceTables.NAMESPACE_ATTRIBUTES
                         .key(namespace.getContents(), page.getAfter())
                         .next();
         long bytes = 0;
         while (true) {
             int wanted = Math.min(CHUNK_ROWS, page.getLimit() - attributes.getAttributesCount());
             List<View.Row<NamespaceAttributeRow>> rows =
-                    view.some(Tables.NAMESPACE_ATTRIBUTES, from, all.afterPrefix(), wanted);
+                    view.some(NamespaceTables.NAMESPACE_ATTRIBUTES, from, all.afterPrefix(), wanted);
             for (View.Row<NamespaceAttributeRow> row : rows) {
                 NamespaceAttribute attribute = attribute(row, page.getNamesOnly());
                 attributes.addAttributes(attribute);

@@ -16,7 +16,6 @@ import io.holdfast.statemachine.rows.QueueRowOrBuilder;
 import io.holdfast.statemachine.rows.QueueTicketRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class QueueDelays {
     /** Deadlines of delayed items: {@code contents | ticket -> QueueTicketRow}. */
     static final Table<QueueTicketRow> QUEUE_TICKETS =
-            new Table<>(78, "QUEUE_TICKETS", QueueTicketRow.parser(), ClusterVersions.DELAYED_ITEMS);
+            Table.withoutValues(78, "QUEUE_TICKETS", QueueTicketRow.parser(), ClusterVersions.DELAYED_ITEMS);
 
     /** Rows that are read at once. */
     private static final int CHUNK_ROWS = 64;
@@ -60,8 +59,8 @@ final class QueueDelays {
     /** Adds an item that counts as unfinished already. */
     void add(long ticket, QueueItemRow item, long delayNanos) {
         long deadline = context.timers().deadlineIn(delayNanos);
-        Key key = Tables.QUEUE_DELAYED.key(row.getContents(), deadline, ticket);
-        context.rows().insertUnread(Tables.QUEUE_DELAYED, key, item); // no two delayed items have one ticket
+        Key key = QueueTables.QUEUE_DELAYED.key(row.getContents(), deadline, ticket);
+        context.rows().insertUnread(QueueTables.QUEUE_DELAYED, key, item); // no two delayed items have one ticket
         context.rows()
                 .insertUnread(
                         QUEUE_TICKETS,
@@ -82,8 +81,8 @@ final class QueueDelays {
         if (found == null) {
             return false;
         }
-        Key key = Tables.QUEUE_DELAYED.key(row.getContents(), found.getDeadline(), ticket);
-        QueueItemRow item = context.rows().require(Tables.QUEUE_DELAYED, key);
+        Key key = QueueTables.QUEUE_DELAYED.key(row.getContents(), found.getDeadline(), ticket);
+        QueueItemRow item = context.rows().require(QueueTables.QUEUE_DELAYED, key);
         remove(new View.Row<>(key, item));
         queue.drop(item);
         return true;
@@ -114,8 +113,9 @@ final class QueueDelays {
 
     /** Returns some of the first delayed items of a queue that has one. */
     static List<View.Row<QueueItemRow>> first(View view, QueueRowOrBuilder queue, int limit) {
-        Key end = Tables.QUEUE_DELAYED.key(queue.getContents()).afterPrefix();
-        List<View.Row<QueueItemRow>> rows = view.some(Tables.QUEUE_DELAYED, Key.of(queue.getDelayedFrom()), end, limit);
+        Key end = QueueTables.QUEUE_DELAYED.key(queue.getContents()).afterPrefix();
+        List<View.Row<QueueItemRow>> rows =
+                view.some(QueueTables.QUEUE_DELAYED, Key.of(queue.getDelayedFrom()), end, limit);
         if (rows.isEmpty()) {
             throw new IllegalStateException("rows of " + queue.getDelayed() + " delayed items are missing");
         }
@@ -150,7 +150,7 @@ final class QueueDelays {
         Key tickets = QUEUE_TICKETS.key(contents);
         return from != null && from.startsWith(tickets)
                 ? context.sweeps().remove(QUEUE_TICKETS, contents, from, limit, row -> {})
-                : QueueTeardown.sweepItems(context, Tables.QUEUE_DELAYED, contents, from, limit)
+                : QueueTeardown.sweepItems(context, QueueTables.QUEUE_DELAYED, contents, from, limit)
                         .orThen(tickets);
     }
 

@@ -11,7 +11,6 @@ import io.holdfast.statemachine.core.WeightLimit;
 import io.holdfast.statemachine.rows.QueueConsumerRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +61,7 @@ final class QueueDeliveries {
     void add(SessionId session, long order, QueueItemRow item) {
         queue.context
                 .rows()
-                .insertUnread(Tables.QUEUE_DELIVERIES, key(session, order), item); // the item was in QUEUE_ITEMS
+                .insertUnread(QueueTables.QUEUE_DELIVERIES, key(session, order), item); // the item was in QUEUE_ITEMS
         queue.row.setDelivered(queue.row.getDelivered() + 1);
         addedHead = added == 0 ? order : Math.min(addedHead, order);
         added++;
@@ -102,7 +101,7 @@ final class QueueDeliveries {
         WeightLimit weight = new WeightLimit(queue.context);
         for (long order : orders) {
             QueueItemRow item = order > 0 && seen.add(order)
-                    ? queue.context.rows().get(Tables.QUEUE_DELIVERIES, key(session, order))
+                    ? queue.context.rows().get(QueueTables.QUEUE_DELIVERIES, key(session, order))
                     : null;
             if (item == null) {
                 return CommandOutcome.refused(
@@ -142,7 +141,7 @@ final class QueueDeliveries {
     void takeBack(SessionId session, List<QueueItem> items) {
         List<Long> orders = new ArrayList<>();
         for (QueueItem item : items) {
-            QueueItemRow row = queue.context.rows().get(Tables.QUEUE_DELIVERIES, key(session, item.getId()));
+            QueueItemRow row = queue.context.rows().get(QueueTables.QUEUE_DELIVERIES, key(session, item.getId()));
             if (row != null && row.getDeliveries() == item.getDeliveries()) {
                 orders.add(item.getId());
             }
@@ -160,8 +159,8 @@ final class QueueDeliveries {
      * Puts all deliveries of an ending session back, as long as there is work left, and returns whether none is left.
      */
     boolean giveBackAll(SessionId session) {
-        QueueConsumerRow consumer = queue.context.rows().require(Tables.QUEUE_CONSUMERS, consumerKey(session));
-        Key end = Tables.QUEUE_DELIVERIES
+        QueueConsumerRow consumer = queue.context.rows().require(QueueTables.QUEUE_CONSUMERS, consumerKey(session));
+        Key end = QueueTables.QUEUE_DELIVERIES
                 .key(queue.row.getDeliveries(), session.value())
                 .afterPrefix();
         long head = consumer.getHead();
@@ -169,7 +168,7 @@ final class QueueDeliveries {
         long bytes = consumer.getBytes();
         while (left > 0) {
             List<View.Row<QueueItemRow>> rows =
-                    queue.context.rows().some(Tables.QUEUE_DELIVERIES, key(session, head), end, CHUNK_ROWS);
+                    queue.context.rows().some(QueueTables.QUEUE_DELIVERIES, key(session, head), end, CHUNK_ROWS);
             if (rows.isEmpty()) {
                 throw new IllegalStateException(
                         "rows of " + left + " deliveries of " + queue.object + " to " + session + " are missing");
@@ -190,7 +189,7 @@ final class QueueDeliveries {
             }
         }
         queue.row.setConsumers(queue.row.getConsumers() - 1);
-        queue.context.rows().delete(Tables.QUEUE_CONSUMERS, consumerKey(session));
+        queue.context.rows().delete(QueueTables.QUEUE_CONSUMERS, consumerKey(session));
         return true;
     }
 
@@ -199,13 +198,13 @@ final class QueueDeliveries {
      * head.
      */
     private List<QueueItemRow> remove(SessionId session, List<Long> orders) {
-        QueueConsumerRow consumer = queue.context.rows().require(Tables.QUEUE_CONSUMERS, consumerKey(session));
+        QueueConsumerRow consumer = queue.context.rows().require(QueueTables.QUEUE_CONSUMERS, consumerKey(session));
         List<QueueItemRow> removed = new ArrayList<>(orders.size());
         long bytes = 0;
         boolean isHeadRemoved = false;
         for (long order : orders) {
             Key key = key(session, order);
-            QueueItemRow item = queue.context.rows().require(Tables.QUEUE_DELIVERIES, key);
+            QueueItemRow item = queue.context.rows().require(QueueTables.QUEUE_DELIVERIES, key);
             queue.context.rows().delete(new View.Row<>(key, item));
             removed.add(item);
             bytes += item.getSerializedSize();
@@ -214,7 +213,7 @@ final class QueueDeliveries {
         queue.row.setDelivered(queue.row.getDelivered() - removed.size());
         long left = consumer.getCount() - removed.size();
         if (left == 0) {
-            queue.context.rows().delete(Tables.QUEUE_CONSUMERS, consumerKey(session));
+            queue.context.rows().delete(QueueTables.QUEUE_CONSUMERS, consumerKey(session));
             queue.row.setConsumers(queue.row.getConsumers() - 1);
             queue.context.sessions().removeHolding(session, queue.object);
         } else {
@@ -229,30 +228,30 @@ final class QueueDeliveries {
     }
 
     private long firstAfter(SessionId session, long order) {
-        Key end = Tables.QUEUE_DELIVERIES
+        Key end = QueueTables.QUEUE_DELIVERIES
                 .key(queue.row.getDeliveries(), session.value())
                 .afterPrefix();
         return queue.context
                 .rows()
-                .scan(Tables.QUEUE_DELIVERIES, key(session, order), end, 1)
+                .scan(QueueTables.QUEUE_DELIVERIES, key(session, order), end, 1)
                 .get(0)
                 .key()
                 .number(2);
     }
 
     private @Nullable QueueConsumerRow find(SessionId session) {
-        return queue.context.rows().get(Tables.QUEUE_CONSUMERS, consumerKey(session));
+        return queue.context.rows().get(QueueTables.QUEUE_CONSUMERS, consumerKey(session));
     }
 
     private void write(SessionId session, QueueConsumerRow.Builder consumer) {
-        queue.context.rows().upsert(Tables.QUEUE_CONSUMERS, consumerKey(session), consumer.build());
+        queue.context.rows().upsert(QueueTables.QUEUE_CONSUMERS, consumerKey(session), consumer.build());
     }
 
     private Key key(SessionId session, long order) {
-        return Tables.QUEUE_DELIVERIES.key(queue.row.getDeliveries(), session.value(), order);
+        return QueueTables.QUEUE_DELIVERIES.key(queue.row.getDeliveries(), session.value(), order);
     }
 
     private Key consumerKey(SessionId session) {
-        return Tables.QUEUE_CONSUMERS.key(queue.object.value(), session.value());
+        return QueueTables.QUEUE_CONSUMERS.key(queue.object.value(), session.value());
     }
 }

@@ -172,7 +172,7 @@ final class QueueEditor {
     }
 
     private void insert(long order, QueueItemRow item) {
-        context.rows().insertUnread(Tables.QUEUE_ITEMS, itemKey(order), item); // the order is unique
+        context.rows().insertUnread(QueueTables.QUEUE_ITEMS, itemKey(order), item); // the order is unique
         row.setHead(row.getSize() == 0 ? order : Math.min(row.getHead(), order));
         row.setSize(row.getSize() + 1);
     }
@@ -278,13 +278,13 @@ final class QueueEditor {
     /** Returns the first items. If one is wanted, it is mostly at the head, and a read of that row saves a scan. */
     private List<View.Row<QueueItemRow>> first(int wanted) {
         Key head = itemKey(row.getHead());
-        QueueItemRow item = wanted == 1 ? context.rows().get(Tables.QUEUE_ITEMS, head) : null;
+        QueueItemRow item = wanted == 1 ? context.rows().get(QueueTables.QUEUE_ITEMS, head) : null;
         return item != null ? List.of(new View.Row<>(head, item)) : QueueReader.first(context.rows(), row, wanted);
     }
 
     /** Removes an item without a taker, and returns whether it was in the queue. */
     boolean discard(long order) {
-        QueueItemRow item = order <= 0 ? null : context.rows().get(Tables.QUEUE_ITEMS, itemKey(order));
+        QueueItemRow item = order <= 0 ? null : context.rows().get(QueueTables.QUEUE_ITEMS, itemKey(order));
         if (item == null) {
             return false;
         }
@@ -389,7 +389,7 @@ final class QueueEditor {
     }
 
     private Key itemKey(long order) {
-        return Tables.QUEUE_ITEMS.key(row.getContents(), order);
+        return QueueTables.QUEUE_ITEMS.key(row.getContents(), order);
     }
 
     static Key key(ObjectId object) {

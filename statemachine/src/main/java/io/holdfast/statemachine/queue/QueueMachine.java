@@ -27,7 +27,6 @@ import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.core.Waiter;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
@@ -40,7 +39,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
     public QueueMachine() {
-        super(Kind.KIND_QUEUE, Tables.QUEUES, QueueCommand::getObject);
+        super(
+                Kind.KIND_QUEUE,
+                Tables.QUEUES,
+                QueueCommand::getObject,
+                QueueTables.QUEUE_ITEMS,
+                QueueTables.QUEUE_DELIVERIES,
+                QueueTables.QUEUE_DELAYED,
+                QueueTables.QUEUE_CONSUMERS,
+                QueueDelays.QUEUE_TICKETS);
     }
 
     @Override
@@ -79,11 +86,6 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
         QueueEditor queue = QueueEditor.require(context, object);
         queue.delays().admitDue();
         queue.settle();
-    }
-
-    @Override
-    public List<Table<?>> tables() {
-        return List.of(Tables.QUEUES, QueueDelays.QUEUE_TICKETS);
     }
 
     @Override
@@ -197,9 +199,10 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
     @Override
     public SweepProgress sweep(ApplyContext context, Contents contents, long number, @Nullable Key from, int limit) {
         return switch (contents) {
-            case QUEUE -> QueueTeardown.sweepItems(context, Tables.QUEUE_ITEMS, number, from, limit);
-            case QUEUE_DELIVERIES -> QueueTeardown.sweepItems(context, Tables.QUEUE_DELIVERIES, number, from, limit);
-            case QUEUE_CONSUMERS -> context.sweeps().removeHolders(Tables.QUEUE_CONSUMERS, number, from, limit);
+            case QUEUE -> QueueTeardown.sweepItems(context, QueueTables.QUEUE_ITEMS, number, from, limit);
+            case QUEUE_DELIVERIES ->
+                QueueTeardown.sweepItems(context, QueueTables.QUEUE_DELIVERIES, number, from, limit);
+            case QUEUE_CONSUMERS -> context.sweeps().removeHolders(QueueTables.QUEUE_CONSUMERS, number, from, limit);
             case QUEUE_DELAYED -> QueueDelays.sweep(context, number, from, limit);
             default -> throw new IllegalArgumentException("a queue has no " + contents);
         };

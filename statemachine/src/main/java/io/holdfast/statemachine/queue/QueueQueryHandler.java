@@ -18,7 +18,6 @@ import io.holdfast.statemachine.core.WaiterQueues;
 import io.holdfast.statemachine.rows.QueueConsumerRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 
 /** Answers queries for queues. */
@@ -79,10 +78,10 @@ final class QueueQueryHandler {
                     QueueDelays.first(context.view(), queue, 1).get(0).key().number(1);
             state.setDelayed(queue.getDelayed()).setNextDueNanos(Math.max(0, deadline - context.now()));
         }
-        Key consumers = Tables.QUEUE_CONSUMERS.key(object.value());
+        Key consumers = QueueTables.QUEUE_CONSUMERS.key(object.value());
         // An unreachable queue has no consumers any more, even if later entries have not removed all their rows yet.
         int limit = queue.getCondemned() ? 0 : Limits.INSPECTED_WAITERS;
-        for (View.Row<QueueConsumerRow> consumer : context.view().scan(Tables.QUEUE_CONSUMERS, consumers, limit)) {
+        for (View.Row<QueueConsumerRow> consumer : context.view().scan(QueueTables.QUEUE_CONSUMERS, consumers, limit)) {
             SessionId session = new SessionId(consumer.key().number(1));
             state.addConsumers(QueueConsumer.newBuilder()
                     .setOwner(Sessions.owner(context.view(), session, 0))

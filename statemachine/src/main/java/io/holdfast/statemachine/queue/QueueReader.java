@@ -16,7 +16,6 @@ import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.values.ValueRules;
 import io.holdfast.statemachine.values.ValueWeight;
@@ -29,7 +28,7 @@ final class QueueReader {
     private static final int CHUNK_ROWS = 100;
 
     /** Size above which the first items have probably reached RocksDB, where a scan is faster than single reads. */
-    private static final int SHORT_QUEUE = BufferedStore.ITEMS_PER_QUEUE;
+    private static final int SHORT_QUEUE = BufferedStore.KEPT_ITEMS;
 
     private QueueReader() {}
 
@@ -38,15 +37,15 @@ final class QueueReader {
         long size = queue.getSize();
         return (size <= SHORT_QUEUE && size == queue.getLastOrder() - queue.getHead() + 1)
                 ? rows.consecutive(
-                        Tables.QUEUE_ITEMS, queue.getContents(), queue.getHead(), (int) Math.min(limit, size))
+                        QueueTables.QUEUE_ITEMS, queue.getContents(), queue.getHead(), (int) Math.min(limit, size))
                 : from(rows, queue.build(), queue.getHead(), limit);
     }
 
     /** Returns some of the first items, from that order on; an empty list if there are none. */
     static List<View.Row<QueueItemRow>> from(View view, QueueRow queue, long order, int limit) {
-        Key from = Tables.QUEUE_ITEMS.key(queue.getContents(), Math.max(order, queue.getHead()));
-        Key end = Tables.QUEUE_ITEMS.key(queue.getContents()).afterPrefix();
-        return view.some(Tables.QUEUE_ITEMS, from, end, limit);
+        Key from = QueueTables.QUEUE_ITEMS.key(queue.getContents(), Math.max(order, queue.getHead()));
+        Key end = QueueTables.QUEUE_ITEMS.key(queue.getContents()).afterPrefix();
+        return view.some(QueueTables.QUEUE_ITEMS, from, end, limit);
     }
 
     /** Receives items. */
@@ -97,10 +96,10 @@ final class QueueReader {
     /** Returns some deliveries or delayed items behind a key. The keys of deliveries are the lower ones. */
     static QueueWithheld withheld(ReadContext context, QueueRow queue, ByteString after, int limit) {
         List<View.Row<QueueItemRow>> rows =
-                behind(context.view(), Tables.QUEUE_DELIVERIES, queue.getDeliveries(), after, limit);
+                behind(context.view(), QueueTables.QUEUE_DELIVERIES, queue.getDeliveries(), after, limit);
         boolean isDelayed = rows.isEmpty() && queue.getDelayed() > 0;
         if (isDelayed) {
-            rows = behind(context.view(), Tables.QUEUE_DELAYED, queue.getContents(), after, limit);
+            rows = behind(context.view(), QueueTables.QUEUE_DELAYED, queue.getContents(), after, limit);
         }
         QueueWithheld.Builder page = QueueWithheld.newBuilder();
         for (View.Row<QueueItemRow> row : rows) {

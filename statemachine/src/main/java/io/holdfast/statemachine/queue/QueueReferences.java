@@ -34,22 +34,32 @@ final class QueueReferences {
             Key waiters = Tables.WAITERS.key(object.value());
             ReferencePage page =
                     ReferencePage.of(view, Tables.WAITERS, waiters, from, limit, QueueReferences::references);
-            return page.orThen(Tables.QUEUE_ITEMS.key(queue.getContents(), queue.getHead()));
+            return page.orThen(QueueTables.QUEUE_ITEMS.key(queue.getContents(), queue.getHead()));
         }
-        if (from.compareTo(Tables.QUEUE_ITEMS.key().afterPrefix()) < 0) {
-            Key items = Tables.QUEUE_ITEMS.key(queue.getContents());
+        if (from.compareTo(QueueTables.QUEUE_ITEMS.key().afterPrefix()) < 0) {
+            Key items = QueueTables.QUEUE_ITEMS.key(queue.getContents());
             ReferencePage page = ReferencePage.of(
-                    view, Tables.QUEUE_ITEMS, items, from, limit, row -> ValueRules.references(row.getValue()));
-            return page.orThen(Tables.QUEUE_DELIVERIES.key(queue.getDeliveries()));
+                    view, QueueTables.QUEUE_ITEMS, items, from, limit, row -> ValueRules.references(row.getValue()));
+            return page.orThen(QueueTables.QUEUE_DELIVERIES.key(queue.getDeliveries()));
         }
-        Key delayed = Tables.QUEUE_DELAYED.key(queue.getContents());
-        if (from.startsWith(Tables.QUEUE_DELAYED.key())) {
+        Key delayed = QueueTables.QUEUE_DELAYED.key(queue.getContents());
+        if (from.startsWith(QueueTables.QUEUE_DELAYED.key())) {
             return ReferencePage.of(
-                    view, Tables.QUEUE_DELAYED, delayed, from, limit, row -> ValueRules.references(row.getValue()));
+                    view,
+                    QueueTables.QUEUE_DELAYED,
+                    delayed,
+                    from,
+                    limit,
+                    row -> ValueRules.references(row.getValue()));
         }
-        Key deliveries = Tables.QUEUE_DELIVERIES.key(queue.getDeliveries());
+        Key deliveries = QueueTables.QUEUE_DELIVERIES.key(queue.getDeliveries());
         ReferencePage page = ReferencePage.of(
-                view, Tables.QUEUE_DELIVERIES, deliveries, from, limit, row -> ValueRules.references(row.getValue()));
+                view,
+                QueueTables.QUEUE_DELIVERIES,
+                deliveries,
+                from,
+                limit,
+                row -> ValueRules.references(row.getValue()));
         return queue.getDelayed() == 0 ? page : page.orThen(delayed);
     }
 

@@ -9,7 +9,6 @@ import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.rows.QueueConsumerRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +103,7 @@ final class QueueReturns {
     }
 
     private boolean isUsed(long id) {
-        return rows.get(Tables.QUEUE_ITEMS, Tables.QUEUE_ITEMS.key(row.getContents(), id)) != null
+        return rows.get(QueueTables.QUEUE_ITEMS, QueueTables.QUEUE_ITEMS.key(row.getContents(), id)) != null
                 || rows.get(QueueDelays.QUEUE_TICKETS, QueueDelays.QUEUE_TICKETS.key(row.getContents(), id)) != null
                 || row.getConsumers() > MAX_CONSUMERS
                 || (row.getConsumers() > 0 && isDelivered(id));
@@ -112,13 +111,15 @@ final class QueueReturns {
 
     private boolean isDelivered(long id) {
         if (consumers == null) {
-            consumers =
-                    rows.scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(queue.object.value()), MAX_CONSUMERS);
+            consumers = rows.scan(
+                    QueueTables.QUEUE_CONSUMERS, QueueTables.QUEUE_CONSUMERS.key(queue.object.value()), MAX_CONSUMERS);
         }
         for (View.Row<QueueConsumerRow> consumer : consumers) {
             long session = consumer.key().number(1);
             if (--checks < 0
-                    || rows.get(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(row.getDeliveries(), session, id))
+                    || rows.get(
+                                    QueueTables.QUEUE_DELIVERIES,
+                                    QueueTables.QUEUE_DELIVERIES.key(row.getDeliveries(), session, id))
                             != null) {
                 return true;
             }

@@ -86,11 +86,11 @@ final class QueueTeardown {
     private void consumers() {
         List<View.Row<QueueConsumerRow>> consumers = queue.getConsumers() == 0
                 ? List.of()
-                : context.rows().scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(object.value()), 1);
+                : context.rows().scan(QueueTables.QUEUE_CONSUMERS, QueueTables.QUEUE_CONSUMERS.key(object.value()), 1);
         if (!consumers.isEmpty()) {
             context.sweeps().add(Contents.QUEUE_CONSUMERS, object.value());
             View.Row<QueueConsumerRow> first = consumers.get(0);
-            Key from = Tables.QUEUE_DELIVERIES.key(
+            Key from = QueueTables.QUEUE_DELIVERIES.key(
                     queue.getDeliveries(), first.key().number(1), first.row().getHead());
             context.sweeps().add(Contents.QUEUE_DELIVERIES, queue.getDeliveries(), from);
         }
@@ -114,12 +114,12 @@ final class QueueTeardown {
     private void addReference(Value value) {
         context.rows()
                 .insert(
-                        Tables.QUEUE_ITEMS,
+                        QueueTables.QUEUE_ITEMS,
                         itemKey(++lastOrder),
                         QueueItemRow.newBuilder().setValue(value).build());
     }
 
     private Key itemKey(long order) {
-        return Tables.QUEUE_ITEMS.key(queue.getContents(), order);
+        return QueueTables.QUEUE_ITEMS.key(queue.getContents(), order);
     }
 }

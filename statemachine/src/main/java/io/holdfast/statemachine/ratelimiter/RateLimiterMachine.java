@@ -28,7 +28,10 @@ import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.RateChange;
 import io.holdfast.statemachine.rows.RateLimiterRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.RowUsage;
+import io.holdfast.statemachine.store.RowWeight;
 import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Table.Buffering;
 import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,15 +45,23 @@ import org.jspecify.annotations.Nullable;
  * <p>A full bucket needs no row. The timer that removes the row changes no result.
  */
 public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateLimiterCommand> {
+    /** Buckets that are not full; their usage includes their timers: {@code object | key -> BucketRow}. */
+    public static final Table<BucketRow> BUCKETS = Table.of(
+                    96, "BUCKETS", BucketRow.parser(), ClusterVersions.RATE_LIMITERS)
+            .with(
+                    RowUsage.of(17, RowUsage.OWN, (key, row) -> 2 * (RowUsage.ELEMENT_BYTES + key.lengthAfter(1))),
+                    RowWeight.flat(),
+                    Buffering.CACHED);
+
     /** Rate limiters: {@code object -> RateLimiterRow}. */
     static final Table<RateLimiterRow> RATE_LIMITERS =
-            new Table<>(95, "RATE_LIMITERS", RateLimiterRow.parser(), ClusterVersions.RATE_LIMITERS);
+            Table.withoutValues(95, "RATE_LIMITERS", RateLimiterRow.parser(), ClusterVersions.RATE_LIMITERS);
 
     /**
      * Timers of buckets; the ticket is the revision that added the bucket: {@code object | ticket -> BucketTimerRow}.
      */
     static final Table<BucketTimerRow> BUCKET_TIMERS =
-            new Table<>(97, "BUCKET_TIMERS", BucketTimerRow.parser(), ClusterVersions.RATE_LIMITERS);
+            Table.withoutValues(97, "BUCKET_TIMERS", BucketTimerRow.parser(), ClusterVersions.RATE_LIMITERS);
 
     private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -58,12 +69,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
     static final long MAX_NANOS = Limits.LIMITER_DAYS * 86_400 * SECOND_NANOS;
 
     public RateLimiterMachine() {
-        super(Kind.KIND_RATE_LIMITER, RATE_LIMITERS, RateLimiterCommand::getObject);
-    }
-
-    @Override
-    public List<Table<?>> tables() {
-        return List.of(RATE_LIMITERS, BUCKET_TIMERS);
+        super(Kind.KIND_RATE_LIMITER, RATE_LIMITERS, RateLimiterCommand::getObject, BUCKETS, BUCKET_TIMERS);
     }
 
     @Override
@@ -122,8 +128,8 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
 
     private CommandOutcome reserve(
             ApplyContext context, ObjectId object, RateLimiterRow limiter, RateLimiterReserve command) {
-        Key key = Tables.BUCKETS.key(object.value(), command.getKey());
-        BucketRow bucket = context.rows().get(Tables.BUCKETS, key);
+        Key key = BUCKETS.key(object.value(), command.getKey());
+        BucketRow bucket = context.rows().get(BUCKETS, key);
         RefillMeter meter = new RefillMeter(limiter);
         long before = bucket == null ? 0 : Math.max(0, meter.fullAt(bucket) - context.now());
         long after = before + command.getPermits() * limiter.getInterval();
@@ -144,7 +150,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
                             + " Try again later, or use several rate limiters.");
         }
         long fullAt = context.now() + after;
-        context.rows().upsert(Tables.BUCKETS, key, meter.bucket(fullAt));
+        context.rows().upsert(BUCKETS, key, meter.bucket(fullAt));
         if (bucket == null) {
             arm(context, object, context.revision(), command.getKey(), deadline(limiter, fullAt));
             write(
@@ -184,13 +190,13 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
         RateLimiterRow limiter = require(context.rows(), object);
         Key timer = BUCKET_TIMERS.key(object.value(), ticket);
         String name = context.rows().require(BUCKET_TIMERS, timer).getKey();
-        Key bucket = Tables.BUCKETS.key(object.value(), name);
-        long fullAt = new RefillMeter(limiter).fullAt(context.rows().require(Tables.BUCKETS, bucket));
+        Key bucket = BUCKETS.key(object.value(), name);
+        long fullAt = new RefillMeter(limiter).fullAt(context.rows().require(BUCKETS, bucket));
         if (fullAt > context.now()) {
             arm(context, object, ticket, name, deadline(limiter, fullAt));
         } else {
             context.rows().delete(BUCKET_TIMERS, timer);
-            context.rows().delete(Tables.BUCKETS, bucket);
+            context.rows().delete(BUCKETS, bucket);
             write(
                     context,
                     object,
@@ -248,10 +254,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
                             timer.row().getDeadline(),
                             new ObjectId(object),
                             timer.key().number(1));
-            context.rows()
-                    .delete(
-                            Tables.BUCKETS,
-                            Tables.BUCKETS.key(object, timer.row().getKey()));
+            context.rows().delete(BUCKETS, BUCKETS.key(object, timer.row().getKey()));
         });
     }
 
@@ -279,9 +282,9 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
     /** Returns the first stored buckets of an existing limiter, from a key on. */
     public static List<Bucket> buckets(ReadContext context, long object, String from, int limit) {
         RateLimiterRow limiter = context.view().require(RATE_LIMITERS, RATE_LIMITERS.key(object));
-        Key end = Tables.BUCKETS.key(object).afterPrefix();
+        Key end = BUCKETS.key(object).afterPrefix();
         List<Bucket> buckets = new ArrayList<>();
-        for (var stored : context.view().scan(Tables.BUCKETS, Tables.BUCKETS.key(object, from), end, limit)) {
+        for (var stored : context.view().scan(BUCKETS, BUCKETS.key(object, from), end, limit)) {
             long nanos = Math.max(0, new RefillMeter(limiter).fullAt(stored.row()) - context.now());
             buckets.add(new Bucket(
                     stored.key().text(1), limiter.getBurst() - divideUp(nanos, limiter.getInterval()), nanos));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.semaphore;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
@@ -36,6 +37,7 @@ import io.holdfast.statemachine.rows.SemaphoreRow;
 import io.holdfast.statemachine.rows.WaitQueue;
 import io.holdfast.statemachine.rows.WaiterRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.List;
@@ -47,8 +49,12 @@ import org.jspecify.annotations.Nullable;
  * the first waiter.
  */
 public final class SemaphoreMachine extends TypedMachine<SemaphoreRow, SemaphoreCommand> {
+    /** Semaphores: {@code object -> SemaphoreRow}. */
+    public static final Table<SemaphoreRow> SEMAPHORES =
+            Table.withoutValues(26, "SEMAPHORES", SemaphoreRow.parser(), ClusterVersions.FIRST);
+
     public SemaphoreMachine() {
-        super(Kind.KIND_SEMAPHORE, Tables.SEMAPHORES, SemaphoreCommand::getObject);
+        super(Kind.KIND_SEMAPHORE, SEMAPHORES, SemaphoreCommand::getObject);
     }
 
     @Override

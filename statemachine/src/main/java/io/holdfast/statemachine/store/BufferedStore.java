@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.statemachine.store.Table.Buffering;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,15 +18,14 @@ import org.jspecify.annotations.Nullable;
  * no lasting effect: the next command replaces the row of a counter, and removes the outcome of the previous command.
  *
  * <p>Scans, snapshots and checkpoints pass the changes on first. So the buffer never changes a result, and each
- * snapshot or checkpoint has the state after some write. At other times the other store may lack new items of queues,
- * which stay here longer. After a failure of the other store, each further write fails.
+ * snapshot or checkpoint has the state after some write. At other times the other store may lack <i>items</i>: new
+ * rows of FIFO tables, which stay here longer. After a failure of the other store, each further write fails.
  */
 public final class BufferedStore implements Store {
-    /** Number of the latest items of one queue that stay. A take from a longer queue waits until they are written. */
-    public static final int ITEMS_PER_QUEUE = 1_024;
+    /** Number of the latest items under one number that stay. A scan of their table waits until they are written. */
+    public static final int KEPT_ITEMS = 1_024;
 
     private static final int ITEM_OVERHEAD_BYTES = 100;
-    private static final int ITEMS = Tables.QUEUE_ITEMS.prefix();
 
     private final Store store;
     private final StoreMemory memory;
@@ -36,8 +36,11 @@ public final class BufferedStore implements Store {
     private Map<Key, Change> buffer = new LinkedHashMap<>();
     private long bytes;
 
-    /** Small new items of queues, the oldest first, which consumers may still remove. The buffer has no such key. */
+    /** Small items, the oldest first, which may still be removed. The buffer has no such key. */
     private final Map<Key, Change> items = new LinkedHashMap<>();
+
+    /** Tables that have had items, by their numbers. */
+    private final boolean[] hasItems = new boolean[256];
 
     private long itemBytes;
 
@@ -75,7 +78,7 @@ public final class BufferedStore implements Store {
     }
 
     private synchronized @Nullable Change buffered(Key key) {
-        Change item = key.table() == ITEMS ? items.get(key) : null;
+        Change item = hasItems[key.table()] ? items.get(key) : null;
         return item != null ? item : buffer.get(key);
     }
 
@@ -94,7 +97,7 @@ public final class BufferedStore implements Store {
     private synchronized void flushIfChanged(byte[] from, byte[] to) {
         int last = to.length > 1 ? table(to) : table(to) - 1;
         for (int table = table(from); table <= last; table++) {
-            if (table == ITEMS) {
+            if (hasItems[table]) {
                 limitItems(0);
             }
             if (counts[table] > 0) {
@@ -113,7 +116,8 @@ public final class BufferedStore implements Store {
             throw new StoreException("an earlier write has failed: " + failure.getMessage(), failure);
         }
         for (Change change : changes) {
-            if (change.key.table() == ITEMS) {
+            hasItems[change.key.table()] |= change.is(Buffering.FIFO);
+            if (hasItems[change.key.table()]) {
                 addItem(change);
             } else {
                 add(change);
@@ -129,7 +133,8 @@ public final class BufferedStore implements Store {
         if (change.isNew() && change.row != null && !buffer.containsKey(change.key)) {
             items.put(change.key, change);
             itemBytes += ITEM_OVERHEAD_BYTES + change.weight();
-            evict(Tables.QUEUE_ITEMS.key(change.key.number(0), Math.max(0, change.key.number(1) - ITEMS_PER_QUEUE)));
+            long oldest = Math.max(0, change.key.number(1) - KEPT_ITEMS);
+            evict(Key.of((byte) change.key.table(), change.key.number(0), oldest));
             return;
         }
         Change before = items.remove(change.key);

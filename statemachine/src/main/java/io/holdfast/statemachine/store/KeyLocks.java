@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyLocks {
     /** Keys of lock tables that are in use: {@code object | key -> LockKeyRow}. */
     public static final Table<LockKeyRow> LOCK_KEYS =
-            new Table<>(84, "LOCK_KEYS", LockKeyRow.parser(), ClusterVersions.LOCK_TABLES);
+            Table.withoutValues(84, "LOCK_KEYS", LockKeyRow.parser(), ClusterVersions.LOCK_TABLES);
 
     private KeyLocks() {}
 

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import io.holdfast.statemachine.store.StoreReader.RowIterator;
+import io.holdfast.statemachine.store.Table.Buffering;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wide ranges of DICT_ORDER in which a scan found no row. Each removed entry of a dict leaves a tombstone there until a
+ * Wide ranges of sparse tables in which a scan found no row. Each removed row leaves a tombstone there until a
  * compaction, and RocksDB would visit all of them in each scan. Later scans skip these ranges, with the same results.
  */
 final class OrderGaps {
@@ -19,20 +20,20 @@ final class OrderGaps {
     /** Number of gaps at which all are dropped. */
     private static final int MAX_GAPS = 4_096;
 
-    private static final int TABLE = Tables.DICT_ORDER.prefix();
-
     /** The end (exclusive) of each gap, by its beginning. Gaps do not overlap. */
     private final NavigableMap<Key, Key> gaps = new TreeMap<>();
 
     /** Scans any table of the store. The store must not change until the iterator is closed. */
-    RowIterator scan(StoreReader store, Key from, Key to) {
-        return from.table() == TABLE ? new Skipping(store, from, to) : store.scan(from.bytes(), to.bytes());
+    RowIterator scan(StoreReader store, Table<?> table, Key from, Key to) {
+        return table.buffering == Buffering.SPARSE
+                ? new Skipping(store, from, to)
+                : store.scan(from.bytes(), to.bytes());
     }
 
-    /** Notes that the store gets a row with this key. */
-    void written(Key key) {
-        if (key.table() == TABLE) {
-            endAt(key);
+    /** Notes that the store gets a row. */
+    void written(Store.Change change) {
+        if (change.is(Buffering.SPARSE)) {
+            endAt(change.key);
         }
     }
 
@@ -54,7 +55,7 @@ final class OrderGaps {
         }
     }
 
-    /** Returns whether a range is worth a gap. A key without an order is the end of a dict. */
+    /** Returns whether a range is worth a gap. A key without an order is the end of the rows under one number. */
     private static boolean isWide(Key from, Key to) {
         return from.lengthAfter(2) >= 0 && (to.lengthAfter(2) < 0 || to.number(1) - from.number(1) >= MIN_ORDERS);
     }

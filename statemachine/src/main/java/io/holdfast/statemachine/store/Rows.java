@@ -3,6 +3,7 @@ package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.statemachine.store.Table.Buffering;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -47,9 +48,6 @@ public final class Rows implements View {
 
     /** Tables whose changes {@link #replacements} reports, by their numbers. */
     private final @Nullable Table<?>[] watched = new Table<?>[256];
-
-    /** Tables whose rows bypass the cache, by their numbers. */
-    private final boolean[] uncached = new boolean[256];
 
     private record Undo(Key key, Store.@Nullable Change before, boolean isWatched) {}
 
@@ -173,14 +171,16 @@ public final class Rows implements View {
     }
 
     private <R extends MessageLite> @Nullable R counted(Table<R> table, @Nullable R row) {
-        work += row == null ? 1 : readWork(row, countedBytes(table, row.getSerializedSize()));
+        work += row == null ? 1 : readWork(table, row, countedBytes(table, row.getSerializedSize()));
         return row;
     }
 
-    private static long readWork(MessageLite row, int bytes) {
+    private static long readWork(Table<?> table, MessageLite row, int bytes) {
         return bytes < READ_BYTES_PER_UNIT
                 ? 1
-                : 1L + bytes / READ_BYTES_PER_UNIT + RowWeight.storedValues(row) / READ_VALUES_PER_UNIT;
+                : 1L
+                        + bytes / READ_BYTES_PER_UNIT
+                        + table.weight().storedValues().applyAsLong(row) / READ_VALUES_PER_UNIT;
     }
 
     private <R extends MessageLite> @Nullable R find(Table<R> table, Key key, boolean isKept) {
@@ -199,8 +199,8 @@ public final class Rows implements View {
             return null;
         }
         R row = table.parse(bytes);
-        if (isKept && !uncached[key.table()]) {
-            cache.put(key, row, RowWeight.of(row, key.length() + bytes.length));
+        if (isKept && table.buffering != Buffering.UNCACHED) {
+            cache.put(key, row, table.weight().heapBytes(row, key.length() + bytes.length));
         }
         return row;
     }
@@ -214,7 +214,7 @@ public final class Rows implements View {
         work += SCAN_WORK;
         Iterator<Key> changed = changes.keys(table).subSet(from, to).iterator();
         Key change = next(changed);
-        try (StoreReader.RowIterator stored = gaps.scan(store, from, to)) {
+        try (StoreReader.RowIterator stored = gaps.scan(store, table, from, to)) {
             Key storedKey = next(stored);
             long bytes = 0;
             while (found.size() < limit && bytes < maxBytes && (change != null || storedKey != null)) {
@@ -225,14 +225,14 @@ public final class Rows implements View {
                     found.add(new Row<>(storedKey, parsed));
                     int size = countedBytes(table, row.length);
                     bytes += size;
-                    work += readWork(parsed, size);
+                    work += readWork(table, parsed, size);
                 } else if (change != null) {
                     MessageLite row = changes.require(change).row;
                     if (row != null) {
                         found.add(new Row<>(change, cast(row)));
                         int size = countedBytes(table, row.getSerializedSize());
                         bytes += size;
-                        work += readWork(row, size);
+                        work += readWork(table, row, size);
                     }
                 }
                 change = order <= 0 ? next(changed) : change;
@@ -309,7 +309,7 @@ public final class Rows implements View {
     /** Removes an existing row. */
     public <R extends MessageLite> void delete(Table<R> table, Key key) {
         require(table, key);
-        change(key, null, false);
+        deleteUnread(table, key);
     }
 
     /**
@@ -317,12 +317,12 @@ public final class Rows implements View {
      * the time to remove a row that is not cached.
      */
     public <R extends MessageLite> void deleteUnread(Table<R> table, Key key) {
-        change(key, null, false);
+        change(new Store.Change(key, null, null, null, false), null);
     }
 
     /** Removes a row that was read in this entry and not changed since, without reading it again. */
     public <R extends MessageLite> void delete(Row<R> read) {
-        change(read.key(), null, false, read.row());
+        change(new Store.Change(read.key(), null, null, null, false), read.row());
     }
 
     /**
@@ -331,11 +331,6 @@ public final class Rows implements View {
      */
     public void watch(Table<?> table) {
         watched[table.key().table()] = table;
-    }
-
-    /** Keeps the rows of a table out of the cache, where they would only evict others. */
-    public void neverCache(Table<?> table) {
-        uncached[table.key().table()] = true;
     }
 
     /** Returns those changes of watched tables since the last {@link #keep} that pass a test, in their order. */
@@ -389,10 +384,10 @@ public final class Rows implements View {
             cache.remove(change.key);
             return change;
         }
-        gaps.written(change.key);
+        gaps.written(change);
         Store.Change compact = change.compact();
         boolean isLeftToBuffer = change.isNew() && compact.row != null; // most new rows are removed soon
-        if (!isLeftToBuffer && !uncached[change.key.table()]) {
+        if (!isLeftToBuffer && !change.is(Buffering.UNCACHED)) {
             cache.put(change.key, row, change.weight());
         }
         return compact;
@@ -403,22 +398,19 @@ public final class Rows implements View {
             throw new UnsupportedTableException(table, version);
         }
         work += countedBytes(table, row.getSerializedSize()) / CHANGE_BYTES_PER_UNIT;
-        change(key, row, isNew);
-    }
-
-    private void change(Key key, @Nullable MessageLite row, boolean isNew) {
-        change(key, row, isNew, null);
+        change(new Store.Change(key, table, row, null, isNew), null);
     }
 
     /** @param known the current row; null if the caller does not have it */
-    private void change(Key key, @Nullable MessageLite row, boolean isNew, @Nullable MessageLite known) {
+    private void change(Store.Change change, @Nullable MessageLite known) {
+        Key key = change.key;
         work += CHANGE_WORK;
         Table<?> table = watched[key.table()];
         if (table != null) {
-            replacements.add(
-                    new Replacement(table, key, isNew || known != null ? known : find(table, key, false), row));
+            MessageLite before = change.isNew() || known != null ? known : find(table, key, false);
+            replacements.add(new Replacement(table, key, before, change.row));
         }
-        undo.add(new Undo(key, changes.put(new Store.Change(key, row, null, isNew)), table != null));
+        undo.add(new Undo(key, changes.put(change), table != null));
     }
 
     private static <T> @Nullable T next(Iterator<T> iterator) {

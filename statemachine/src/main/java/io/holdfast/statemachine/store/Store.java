@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.statemachine.store.Table.Buffering;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -24,6 +25,9 @@ public interface Store extends StoreReader {
         /** The message; null if the row is removed, or given as bytes. */
         final @Nullable MessageLite row;
 
+        /** Table of the message; null if there is no message. */
+        private final @Nullable Table<?> table;
+
         private final byte @Nullable [] value;
         private final boolean isNew;
 
@@ -37,11 +41,12 @@ public interface Store extends StoreReader {
 
         /** Creates a change; see {@link #isNew()}. A null value removes the row. */
         public Change(byte[] key, byte @Nullable [] value, boolean isNew) {
-            this(Key.ofBytes(key), null, value, isNew);
+            this(Key.ofBytes(key), null, null, value, isNew);
         }
 
-        Change(Key key, @Nullable MessageLite row, byte @Nullable [] value, boolean isNew) {
+        Change(Key key, @Nullable Table<?> table, @Nullable MessageLite row, byte @Nullable [] value, boolean isNew) {
             this.key = key;
+            this.table = table;
             this.row = row;
             this.value = value;
             this.isNew = isNew;
@@ -61,6 +66,11 @@ public interface Store extends StoreReader {
             return isNew;
         }
 
+        /** Returns whether this is a message for a table with that buffering. */
+        boolean is(Buffering buffering) {
+            return table != null && table.buffering == buffering;
+        }
+
         boolean isRemoval() {
             return row == null && value == null;
         }
@@ -73,21 +83,21 @@ public interface Store extends StoreReader {
         /** Returns the approximate heap size of the key and the row. */
         int weight() {
             if (weight == 0) {
-                weight = row != null ? (int) RowWeight.of(row, bytes()) : bytes();
+                weight = row != null && table != null ? (int) table.weight().heapBytes(row, bytes()) : bytes();
             }
             return weight;
         }
 
         /** Returns the net effect of an earlier change and this one. Only the earlier one refers to the store. */
         Change after(Change earlier) {
-            return new Change(key, row, value, earlier.isNew);
+            return new Change(key, table, row, value, earlier.isNew);
         }
 
         /** Returns this change in the form in which a buffer may keep it. */
         Change compact() {
             return (row == null || row.getSerializedSize() <= SMALL_BYTES)
                     ? this
-                    : new Change(key, null, value(), isNew);
+                    : new Change(key, null, null, value(), isNew);
         }
     }
 

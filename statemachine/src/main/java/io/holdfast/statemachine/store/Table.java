@@ -16,18 +16,57 @@ public final class Table<R extends MessageLite> {
     private final byte prefix;
     private final Parser<R> parser;
     private final int since;
+    private final RowUsage<R> usage;
+    private final RowWeight<R> weight;
+    final Buffering buffering;
 
-    /**
-     * Creates a table.
-     *
-     * @param prefix the number of the table and first byte of its keys, 1 to 127; it never changes and is never reused
-     * @param since the first cluster version that has the table
-     */
-    public Table(int prefix, String name, Parser<R> parser, int since) {
+    /** Ways to keep rows on the heap. They change no result and no count of work. */
+    public enum Buffering {
+        /** Rows pass through the buffer and the cache. */
+        CACHED,
+        /** Rows are read once, so they bypass the cache. */
+        UNCACHED,
+        /** Rows {@code number | order} mostly leave soon and in order, so the latest stay in the buffer. */
+        FIFO,
+        /** Rows {@code number | order} leave wide gaps, which scans remember and skip. */
+        SPARSE
+    }
+
+    /** Table that still lacks the rules for its rows. */
+    public interface Draft<R extends MessageLite> {
+        Table<R> with(RowUsage<R> usage, RowWeight<R> weight, Buffering buffering);
+    }
+
+    private Table(
+            int prefix,
+            String name,
+            Parser<R> parser,
+            int since,
+            RowUsage<R> usage,
+            RowWeight<R> weight,
+            Buffering buffering) {
         this.since = since;
         this.prefix = (byte) prefix;
         this.name = name;
         this.parser = parser;
+        this.usage = usage;
+        this.weight = weight;
+        this.buffering = buffering;
+    }
+
+    /**
+     * Begins the declaration of a table.
+     *
+     * @param prefix the number of the table and first byte of its keys, 1 to 127; it never changes and is never reused
+     * @param since the first cluster version that has the table
+     */
+    public static <R extends MessageLite> Draft<R> of(int prefix, String name, Parser<R> parser, int since) {
+        return (usage, weight, buffering) -> new Table<>(prefix, name, parser, since, usage, weight, buffering);
+    }
+
+    /** Creates a table whose rows have no values and {@linkplain RowUsage#none no usage}, and are cached. */
+    public static <R extends MessageLite> Table<R> withoutValues(int prefix, String name, Parser<R> parser, int since) {
+        return new Table<>(prefix, name, parser, since, RowUsage.none(), RowWeight.flat(), Buffering.CACHED);
     }
 
     public String name() {
@@ -37,6 +76,17 @@ public final class Table<R extends MessageLite> {
     /** Returns the first cluster version that has this table. */
     public int since() {
         return since;
+    }
+
+    /** Returns the usage, which accepts only rows of this table. */
+    @SuppressWarnings("unchecked")
+    public RowUsage<MessageLite> usage() {
+        return (RowUsage<MessageLite>) usage;
+    }
+
+    @SuppressWarnings("unchecked")
+    RowWeight<MessageLite> weight() {
+        return (RowWeight<MessageLite>) weight;
     }
 
     byte prefix() {

@@ -7,18 +7,11 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.AccessRules;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.PrefixQuota;
-import io.holdfast.statemachine.rows.ArrayChunkRow;
-import io.holdfast.statemachine.rows.ArrayRow;
 import io.holdfast.statemachine.rows.BacklogRow;
 import io.holdfast.statemachine.rows.BarrierRoundRow;
 import io.holdfast.statemachine.rows.BarrierRow;
-import io.holdfast.statemachine.rows.BucketRow;
 import io.holdfast.statemachine.rows.ChargeRow;
 import io.holdfast.statemachine.rows.ConditionRow;
-import io.holdfast.statemachine.rows.DictEntryRow;
-import io.holdfast.statemachine.rows.DictExpiryRow;
-import io.holdfast.statemachine.rows.DictOrderRow;
-import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.rows.EventRow;
 import io.holdfast.statemachine.rows.FeedRow;
 import io.holdfast.statemachine.rows.GarbageMarkRow;
@@ -30,23 +23,16 @@ import io.holdfast.statemachine.rows.HistoryHeadRow;
 import io.holdfast.statemachine.rows.HistoryLinkRow;
 import io.holdfast.statemachine.rows.HistoryRow;
 import io.holdfast.statemachine.rows.HoldingRow;
-import io.holdfast.statemachine.rows.ListNodeRow;
-import io.holdfast.statemachine.rows.ListRow;
 import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.NameRow;
-import io.holdfast.statemachine.rows.NamespaceAttributeRow;
-import io.holdfast.statemachine.rows.NamespaceRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.OwnerWaitRow;
 import io.holdfast.statemachine.rows.ParkedRow;
-import io.holdfast.statemachine.rows.QueueConsumerRow;
-import io.holdfast.statemachine.rows.QueueItemRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.rows.ReadTokenRow;
 import io.holdfast.statemachine.rows.RevocationRow;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
-import io.holdfast.statemachine.rows.SemaphoreRow;
 import io.holdfast.statemachine.rows.ServedRow;
 import io.holdfast.statemachine.rows.SessionEndRow;
 import io.holdfast.statemachine.rows.SessionRemainsRow;
@@ -57,13 +43,14 @@ import io.holdfast.statemachine.rows.UsageGroupRow;
 import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.rows.ValueRow;
 import io.holdfast.statemachine.rows.WaiterRow;
+import io.holdfast.statemachine.store.Table.Buffering;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /**
- * The tables of the core and of several kinds. A kind can also declare tables in its own package. The comment of each
- * table shows its key and the message type of its rows.
+ * The tables that the kernel reads: its own, and those of kinds that guards, rights and the migration need. A kind
+ * declares its other tables in its package. The comment of each table shows its key and the message type of its rows.
  */
 public final class Tables {
     private static final List<Table<?>> ALL = new ArrayList<>();
@@ -73,17 +60,20 @@ public final class Tables {
     /** Open and ending sessions: {@code session -> SessionRow}. */
     public static final Table<SessionRow> SESSIONS = table(2, "SESSIONS", SessionRow.parser());
     /** Outcomes that clients have not acknowledged: {@code session | sequence -> Outcome}. */
-    public static final Table<Outcome> REPLIES = table(3, "REPLIES", Outcome.parser());
+    public static final Table<Outcome> REPLIES =
+            table(3, "REPLIES", Outcome.parser(), KernelUsage.OUTCOME, RowWeight.mixed());
     /** Waiters by the command that waits: {@code session | sequence -> ParkedRow}. */
     public static final Table<ParkedRow> PARKED = table(4, "PARKED", ParkedRow.parser());
     /** Objects of which a session holds something: {@code session | object -> HoldingRow}. */
     public static final Table<HoldingRow> HOLDINGS = table(5, "HOLDINGS", HoldingRow.parser());
     /** Objects of all kinds: {@code object -> ObjectRow}. */
-    public static final Table<ObjectRow> OBJECTS = table(6, "OBJECTS", ObjectRow.parser());
+    public static final Table<ObjectRow> OBJECTS =
+            table(6, "OBJECTS", ObjectRow.parser(), KernelUsage.OBJECT, RowWeight.flat());
     /** Names of objects: {@code name -> NameRow}. */
     public static final Table<NameRow> NAMES = table(7, "NAMES", NameRow.parser());
     /** Parked commands; the ticket is the revision of the command: {@code object | ticket -> WaiterRow}. */
-    public static final Table<WaiterRow> WAITERS = table(8, "WAITERS", WaiterRow.parser());
+    public static final Table<WaiterRow> WAITERS =
+            table(8, "WAITERS", WaiterRow.parser(), KernelUsage.WAITER, RowWeight.mixed());
     /** Timers in the order in which they fire: {@code deadline | object | ticket -> TimerRow}. */
     public static final Table<TimerRow> TIMERS = table(9, "TIMERS", TimerRow.parser());
     /** Contents that no object has any more: {@code Contents | number -> SweepRow}. */
@@ -105,7 +95,8 @@ public final class Tables {
     public static final Table<GarbageRow> GC = table(15, "GC", GarbageRow.parser());
 
     /** Items of log entries that are not applied yet, in their order: {@code number -> BacklogRow}. */
-    public static final Table<BacklogRow> BACKLOG = table(16, "BACKLOG", BacklogRow.parser());
+    public static final Table<BacklogRow> BACKLOG =
+            table(16, "BACKLOG", BacklogRow.parser(), RowUsage.none(), RowWeight.mixed());
     /** Sessions that are ending: {@code session -> SessionEndRow}. */
     public static final Table<SessionEndRow> SESSION_ENDS = table(17, "SESSION_ENDS", SessionEndRow.parser());
     /** Ended sessions with handles or outcomes that are not removed yet: {@code session -> SessionRemainsRow}. */
@@ -115,19 +106,14 @@ public final class Tables {
     public static final Table<ServedRow> SERVED = table(19, "SERVED", ServedRow.parser());
 
     /** Locks, RLocks and the locks of keys ({@link KeyLocks}): {@code object -> LockRow}. */
-    public static final Table<LockRow> LOCKS = table(20, "LOCKS", LockRow.parser());
+    public static final Table<LockRow> LOCKS = table(
+            20,
+            "LOCKS",
+            LockRow.parser(),
+            RowUsage.none(),
+            RowWeight.ofAll(lock -> lock.hasProclaimed() ? List.of(lock.getProclaimed()) : List.of()));
     /** Events: {@code object -> EventRow}. */
     public static final Table<EventRow> EVENTS = table(21, "EVENTS", EventRow.parser());
-    /** Values: {@code object -> ValueRow}. */
-    public static final Table<ValueRow> VALUES = table(22, "VALUES", ValueRow.parser());
-    /** Dicts: {@code object -> DictRow}. */
-    public static final Table<DictRow> DICTS = table(23, "DICTS", DictRow.parser());
-    /** Entries of dicts by key: {@code contents | key -> DictEntryRow}. See {@code DictKeys} for aliases. */
-    public static final Table<DictEntryRow> DICT_ENTRIES = table(24, "DICT_ENTRIES", DictEntryRow.parser());
-    /** Keys of dicts in insertion order: {@code contents | order -> DictOrderRow}. */
-    public static final Table<DictOrderRow> DICT_ORDER = table(25, "DICT_ORDER", DictOrderRow.parser());
-    /** Semaphores: {@code object -> SemaphoreRow}. */
-    public static final Table<SemaphoreRow> SEMAPHORES = table(26, "SEMAPHORES", SemaphoreRow.parser());
     /** Permits that sessions hold: {@code object | session -> SemaphoreHolderRow}. */
     public static final Table<SemaphoreHolderRow> SEMAPHORE_HOLDERS =
             table(27, "SEMAPHORE_HOLDERS", SemaphoreHolderRow.parser());
@@ -136,35 +122,19 @@ public final class Tables {
     /** Barriers: {@code object -> BarrierRow}. */
     public static final Table<BarrierRow> BARRIERS = table(29, "BARRIERS", BarrierRow.parser());
     /** Queues: {@code object -> QueueRow}. */
-    public static final Table<QueueRow> QUEUES = table(30, "QUEUES", QueueRow.parser());
-    /** Items of queues: {@code contents | order -> QueueItemRow}. */
-    public static final Table<QueueItemRow> QUEUE_ITEMS = table(31, "QUEUE_ITEMS", QueueItemRow.parser());
-    /** Items that a session has received and not acknowledged: {@code contents | session | order -> QueueItemRow}. */
-    public static final Table<QueueItemRow> QUEUE_DELIVERIES = table(32, "QUEUE_DELIVERIES", QueueItemRow.parser());
-    /** Sessions that have deliveries: {@code object | session -> QueueConsumerRow}. */
-    public static final Table<QueueConsumerRow> QUEUE_CONSUMERS =
-            table(33, "QUEUE_CONSUMERS", QueueConsumerRow.parser());
-    /** Lists: {@code object -> ListRow}. */
-    public static final Table<ListRow> LISTS = table(34, "LISTS", ListRow.parser());
-    /** Nodes of the trees of lists; node 0 is the root: {@code contents | node -> ListNodeRow}. */
-    public static final Table<ListNodeRow> LIST_NODES = table(35, "LIST_NODES", ListNodeRow.parser());
-    /** Namespaces: {@code object -> NamespaceRow}. */
-    public static final Table<NamespaceRow> NAMESPACES = table(36, "NAMESPACES", NamespaceRow.parser());
-    /** Attributes of namespaces: {@code contents | name -> NamespaceAttributeRow}. */
-    public static final Table<NamespaceAttributeRow> NAMESPACE_ATTRIBUTES =
-            table(37, "NAMESPACE_ATTRIBUTES", NamespaceAttributeRow.parser());
-    /** Arrays: {@code object -> ArrayRow}. */
-    public static final Table<ArrayRow> ARRAYS = table(38, "ARRAYS", ArrayRow.parser());
-    /** Chunks of arrays with a cell that was written: {@code array | chunk -> ArrayChunkRow}. */
-    public static final Table<ArrayChunkRow> ARRAY_CHUNKS = table(39, "ARRAY_CHUNKS", ArrayChunkRow.parser());
-    /** Keys of dict entries that expire, ordered by deadline: {@code contents | deadline | order -> DictExpiryRow}. */
-    public static final Table<DictExpiryRow> DICT_EXPIRIES = table(40, "DICT_EXPIRIES", DictExpiryRow.parser());
+    public static final Table<QueueRow> QUEUES = table(
+            30,
+            "QUEUES",
+            QueueRow.parser(),
+            RowUsage.naming(7, List.of(QueueRow::getContents, QueueRow::getDeliveries)),
+            RowWeight.flat());
 
     /** Rounds of barriers that have not passed: {@code rounds | round -> BarrierRoundRow}. */
     public static final Table<BarrierRoundRow> BARRIER_ROUNDS = table(41, "BARRIER_ROUNDS", BarrierRoundRow.parser());
 
     /** Large outcomes; their rows in REPLIES are empty: {@code session | sequence -> Outcome}. */
-    public static final Table<Outcome> LARGE_REPLIES = table(42, "LARGE_REPLIES", Outcome.parser());
+    public static final Table<Outcome> LARGE_REPLIES =
+            table(42, "LARGE_REPLIES", Outcome.parser(), RowUsage.none(), RowWeight.mixed());
 
     /** Users, roles and tokens: {@code [] -> AccessRules}. */
     public static final Table<AccessRules> ACCESS =
@@ -193,7 +163,9 @@ public final class Tables {
     /** Names and prefixes whose events are kept: {@code 0 for a name or 1 for a prefix | text -> FeedRow}. */
     public static final Table<FeedRow> FEEDS = table(70, "FEEDS", FeedRow.parser(), ClusterVersions.WATCHES);
     /** Batches of events: {@code revision of the row before it -> HistoryRow}. */
-    public static final Table<HistoryRow> HISTORY = table(71, "HISTORY", HistoryRow.parser(), ClusterVersions.WATCHES);
+    public static final Table<HistoryRow> HISTORY =
+            add(Table.of(71, "HISTORY", HistoryRow.parser(), ClusterVersions.WATCHES)
+                    .with(RowUsage.none(), RowWeight.flat(), Buffering.UNCACHED));
     /** Bounds and size of HISTORY: {@code [] -> HistoryHeadRow}. */
     public static final Table<HistoryHeadRow> HISTORY_HEAD =
             table(72, "HISTORY_HEAD", HistoryHeadRow.parser(), ClusterVersions.WATCHES);
@@ -202,24 +174,19 @@ public final class Tables {
             table(73, "HISTORY_ACCOUNTS", HistoryAccountRow.parser(), ClusterVersions.FAIR_HISTORY);
     /** Links between the rows of an account: {@code revision of the earlier row -> HistoryLinkRow}. */
     public static final Table<HistoryLinkRow> HISTORY_LINKS =
-            table(74, "HISTORY_LINKS", HistoryLinkRow.parser(), ClusterVersions.FAIR_HISTORY);
-    /** Delayed items of queues: {@code contents | deadline | ticket -> QueueItemRow}. */
-    public static final Table<QueueItemRow> QUEUE_DELAYED =
-            table(77, "QUEUE_DELAYED", QueueItemRow.parser(), ClusterVersions.DELAYED_ITEMS);
+            add(Table.of(74, "HISTORY_LINKS", HistoryLinkRow.parser(), ClusterVersions.FAIR_HISTORY)
+                    .with(RowUsage.none(), RowWeight.flat(), Buffering.UNCACHED));
     /** Tokens of the readers of read/write locks: {@code read grants | token -> ReadTokenRow}. */
     public static final Table<ReadTokenRow> READ_TOKENS =
             table(87, "READ_TOKENS", ReadTokenRow.parser(), ClusterVersions.READ_WRITE_LOCKS);
 
     /** Attachments, and contents of Values that store any value: {@code object | slot -> ValueRow}. */
     public static final Table<ValueRow> SINGLE_VALUES =
-            table(90, "SINGLE_VALUES", ValueRow.parser(), ClusterVersions.ANY_VALUES);
-
-    /** Buckets of rate limiters that are not full: {@code object | key -> BucketRow}. */
-    public static final Table<BucketRow> BUCKETS =
-            table(96, "BUCKETS", BucketRow.parser(), ClusterVersions.RATE_LIMITERS);
-
-    /** Sets, whose elements are keys in DICT_ENTRIES and DICT_ORDER: {@code object -> DictRow}. */
-    public static final Table<DictRow> SETS = table(100, "SETS", DictRow.parser(), ClusterVersions.SETS);
+            add(Table.of(90, "SINGLE_VALUES", ValueRow.parser(), ClusterVersions.ANY_VALUES)
+                    .with(
+                            RowUsage.of(15, RowUsage.OWN, (key, row) -> RowUsage.element(row.getValue())),
+                            RowWeight.of(ValueRow::getValue),
+                            Buffering.CACHED));
 
     private Tables() {}
 
@@ -233,7 +200,15 @@ public final class Tables {
     }
 
     private static <R extends MessageLite> Table<R> table(int prefix, String name, Parser<R> parser, int since) {
-        Table<R> table = new Table<>(prefix, name, parser, since);
+        return add(Table.withoutValues(prefix, name, parser, since));
+    }
+
+    private static <R extends MessageLite> Table<R> table(
+            int prefix, String name, Parser<R> parser, RowUsage<R> usage, RowWeight<R> weight) {
+        return add(Table.of(prefix, name, parser, ClusterVersions.FIRST).with(usage, weight, Buffering.CACHED));
+    }
+
+    private static <R extends MessageLite> Table<R> add(Table<R> table) {
         ALL.add(table);
         return table;
     }

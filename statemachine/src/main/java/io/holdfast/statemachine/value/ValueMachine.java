@@ -29,14 +29,22 @@ import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.TypedMachine;
 import io.holdfast.statemachine.rows.ValueRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.RowUsage;
+import io.holdfast.statemachine.store.RowWeight;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Table.Buffering;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of Value: one cell, whose value always fits its typecode. */
 public final class ValueMachine extends TypedMachine<ValueRow, ValueCommand> {
+    /** Values: {@code object -> ValueRow}. */
+    public static final Table<ValueRow> VALUES = Table.of(22, "VALUES", ValueRow.parser(), ClusterVersions.FIRST)
+            .with(RowUsage.none(), RowWeight.of(ValueRow::getValue), Buffering.CACHED);
+
     public ValueMachine() {
-        super(Kind.KIND_VALUE, Tables.VALUES, ValueCommand::getObject);
+        super(Kind.KIND_VALUE, VALUES, ValueCommand::getObject);
     }
 
     @Override

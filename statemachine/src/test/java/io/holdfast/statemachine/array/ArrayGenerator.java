@@ -11,7 +11,6 @@ import io.holdfast.protocol.v1.Slice;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -36,7 +35,7 @@ public final class ArrayGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.ARRAYS, Tables.ARRAY_CHUNKS);
+        return List.of(ArrayTables.ARRAYS, ArrayTables.ARRAY_CHUNKS);
     }
 
     @Override

@@ -26,7 +26,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.rows.ArrayChunkRow;
 import io.holdfast.statemachine.rows.ArrayRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.value.CellModel;
 import io.holdfast.statemachine.world.CommonReplies;
@@ -216,11 +215,11 @@ final class ArrayModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        ArrayRow row = view.require(Tables.ARRAYS, Tables.ARRAYS.key(id));
+        ArrayRow row = view.require(ArrayTables.ARRAYS, ArrayTables.ARRAYS.key(id));
         unless(row.getLength() == length(), Invariant.SEMANTICS, "array %s has %s cells", id, row.getLength());
         List<Value> left = new ArrayList<>(Collections.nCopies(length(), zero(row.getTypecode())));
         for (View.Row<ArrayChunkRow> chunk :
-                view.scan(Tables.ARRAY_CHUNKS, Tables.ARRAY_CHUNKS.key(id), Integer.MAX_VALUE)) {
+                view.scan(ArrayTables.ARRAY_CHUNKS, ArrayTables.ARRAY_CHUNKS.key(id), Integer.MAX_VALUE)) {
             int first = (int) chunk.key().number(1) * 1_024;
             unless(
                     chunk.row().getCellsCount() == Math.min(1_024, length() - first),
@@ -248,8 +247,8 @@ final class ArrayModel extends ObjectModel {
 
     @Override
     public void checkGone(View view) {
-        boolean gone = view.get(Tables.ARRAYS, Tables.ARRAYS.key(id)) == null
-                && view.scan(Tables.ARRAY_CHUNKS, Tables.ARRAY_CHUNKS.key(id), 1)
+        boolean gone = view.get(ArrayTables.ARRAYS, ArrayTables.ARRAYS.key(id)) == null
+                && view.scan(ArrayTables.ARRAY_CHUNKS, ArrayTables.ARRAY_CHUNKS.key(id), 1)
                         .isEmpty();
         unless(gone, Invariant.NOTHING_LEFT, "array %s", id);
     }

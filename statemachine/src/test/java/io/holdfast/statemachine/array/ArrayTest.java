@@ -19,7 +19,6 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Slice;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.TestValues;
-import io.holdfast.statemachine.store.Tables;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -256,13 +255,17 @@ class ArrayTest {
                 a array.addGet A 1000000000 5      | a 5
                 """);
         ObjectId array = script.object("A");
-        assertThat(script.view().scan(Tables.ARRAY_CHUNKS, Tables.ARRAY_CHUNKS.key(array.value()), 10).stream()
-                        .map(row -> row.row().getCellsCount()))
+        assertThat(
+                        script
+                                .view()
+                                .scan(ArrayTables.ARRAY_CHUNKS, ArrayTables.ARRAY_CHUNKS.key(array.value()), 10)
+                                .stream()
+                                .map(row -> row.row().getCellsCount()))
                 .containsExactly(1_024, 1_023);
         assertThat(get(2_147_483_646)).isEqualTo("5");
         assertThat(get(0)).isEqualTo("0");
         script.play("a delete A | a true");
-        assertThat(script.view().scan(Tables.ARRAY_CHUNKS, Tables.ARRAY_CHUNKS.key(), 1))
+        assertThat(script.view().scan(ArrayTables.ARRAY_CHUNKS, ArrayTables.ARRAY_CHUNKS.key(), 1))
                 .isEmpty();
     }
 

@@ -17,6 +17,7 @@ import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.core.ApplyResult.CollectionResult;
 import io.holdfast.statemachine.core.ApplyResult.Completion;
 import io.holdfast.statemachine.dict.DictDsl;
+import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.rows.GarbagePendingRow;
 import io.holdfast.statemachine.rows.GarbageRow;
@@ -252,7 +253,7 @@ class GarbageCollectorTest {
                 a drop Y               | a true
                 """);
         Rows rows = new Rows(script.store());
-        rows.delete(Tables.DICTS, Tables.DICTS.key(script.object("W").value()));
+        rows.delete(DictTables.DICTS, DictTables.DICTS.key(script.object("W").value()));
         rows.commit();
         script.restart();
         CollectionResult collected = collect(1);

@@ -17,6 +17,7 @@ import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.event.EventDsl;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
@@ -282,7 +283,7 @@ class ObjectRegistryTest {
                 a dict.clear D         | a ok
                 a dict.put D 'x' 1     | a OBJECT_DELETED
                 """);
-        assertThat(script.view().scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(), 1))
+        assertThat(script.view().scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(), 1))
                 .isEmpty();
     }
 }

@@ -8,7 +8,6 @@ import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.WorldModel;
@@ -78,8 +77,8 @@ final class BindingModel {
         Map<String, Binding> stored = new TreeMap<>();
         Key index = DictBindings.DICT_BINDINGS.key(row.getContents());
         for (View.Row<DictOrderRow> each : view.scan(DictBindings.DICT_BINDINGS, index, Integer.MAX_VALUE)) {
-            DictEntryRow entry =
-                    view.get(Tables.DICT_ENTRIES, DictKeys.entry(row, each.row().getKey()));
+            DictEntryRow entry = view.get(
+                    DictTables.DICT_ENTRIES, DictKeys.entry(row, each.row().getKey()));
             unless(
                     entry != null && entry.getSession() == each.key().number(1),
                     Invariant.SEMANTICS,

@@ -100,7 +100,7 @@ class DictExpiryTest {
                 tick 10s                               | -
                 """);
         assertThat(DictText.of(script, "D")).isEqualTo("'a'=3");
-        assertThat(rows(Tables.DICT_EXPIRIES)).isZero();
+        assertThat(rows(DictTables.DICT_EXPIRIES)).isZero();
         assertThat(rows(Tables.TIMERS)).isZero();
     }
 
@@ -110,13 +110,13 @@ class DictExpiryTest {
                 a dict.put D 'a' 1 ttl 5s              | a done
                 a dict.clear D                         | a ok
                 """);
-        assertThat(rows(Tables.DICT_EXPIRIES)).isZero();
+        assertThat(rows(DictTables.DICT_EXPIRIES)).isZero();
         assertThat(rows(Tables.TIMERS)).isZero();
         script.play("""
                 a dict.put D 'b' 1 ttl 5s              | a done
                 a delete D                             | a true
                 """);
-        assertThat(rows(Tables.DICT_EXPIRIES)).isZero();
+        assertThat(rows(DictTables.DICT_EXPIRIES)).isZero();
         assertThat(rows(Tables.TIMERS)).isZero();
         script.play("tick 10s | -");
     }
@@ -144,7 +144,7 @@ class DictExpiryTest {
                 tick 5s                                | -
                 a dict.put D 1 1                       | a OBJECT_DELETED
                 """);
-        assertThat(rows(Tables.DICT_ENTRIES)).isZero();
+        assertThat(rows(DictTables.DICT_ENTRIES)).isZero();
     }
 
     @Test
@@ -155,11 +155,11 @@ class DictExpiryTest {
             script.call(a, DictDsl.living(DictDsl.put(dict, TestValues.integer(i), TestValues.integer(i)), 5));
         }
         int before = 2_500;
-        for (script.tick(5); rows(Tables.DICT_ENTRIES) > 0; script.tick(1)) {
-            assertThat(rows(Tables.DICT_ENTRIES)).isBetween(before - 1_000, before - 1);
+        for (script.tick(5); rows(DictTables.DICT_ENTRIES) > 0; script.tick(1)) {
+            assertThat(rows(DictTables.DICT_ENTRIES)).isBetween(before - 1_000, before - 1);
             assertThat(script.kernel().earliestTimer())
                     .isEqualTo(script.kernel().logTime() + 1);
-            before = rows(Tables.DICT_ENTRIES);
+            before = rows(DictTables.DICT_ENTRIES);
         }
         assertThat(before).isLessThan(2_500);
         assertThat(script.kernel().earliestTimer()).isEqualTo(Timers.NEVER);
@@ -177,7 +177,7 @@ class DictExpiryTest {
         }
         for (int left = 8; left >= 0; left -= 2) {
             script.tick(5);
-            assertThat(rows(Tables.DICT_ENTRIES)).isEqualTo(left);
+            assertThat(rows(DictTables.DICT_ENTRIES)).isEqualTo(left);
         }
     }
 

@@ -10,7 +10,6 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.RareOperations;
@@ -44,7 +43,7 @@ public final class DictGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.DICTS, DictBindings.DICT_HOLDERS);
+        return List.of(DictTables.DICTS, DictBindings.DICT_HOLDERS);
     }
 
     @Override

@@ -28,7 +28,6 @@ import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.DictRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.CommonReplies;
 import io.holdfast.statemachine.world.Invariant;
@@ -253,7 +252,7 @@ final class DictModel extends ObjectModel {
 
     @Override
     public void sessionEndsPartly(WorldModel world, long session, Predicate<Long> isBack) {
-        dropBound(world, session, key -> !world.remains(Tables.DICT_ORDER.key(contents, orders.get(key))));
+        dropBound(world, session, key -> !world.remains(DictTables.DICT_ORDER.key(contents, orders.get(key))));
     }
 
     private void dropBound(WorldModel world, long session, Predicate<String> isGone) {
@@ -358,7 +357,7 @@ final class DictModel extends ObjectModel {
         if (!entries.isEmpty()) {
             abandon(world);
         }
-        DictRow row = after.get(Tables.DICTS, Tables.DICTS.key(id));
+        DictRow row = after.get(DictTables.DICTS, DictTables.DICTS.key(id));
         contents = row == null ? contents : row.getContents();
     }
 
@@ -380,19 +379,20 @@ final class DictModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        DictRow row = view.require(Tables.DICTS, Tables.DICTS.key(id));
+        DictRow row = view.require(DictTables.DICTS, DictTables.DICTS.key(id));
         unless(row.getSize() == entries.size(), Invariant.SEMANTICS, "dict %s has size %s", id, row.getSize());
         List<MapEntry> stored = new ArrayList<>();
         for (View.Row<DictOrderRow> place :
-                view.scan(Tables.DICT_ORDER, Tables.DICT_ORDER.key(row.getContents()), Integer.MAX_VALUE)) {
+                view.scan(DictTables.DICT_ORDER, DictTables.DICT_ORDER.key(row.getContents()), Integer.MAX_VALUE)) {
             Value key = place.row().getKey();
             byte[] bytes = isSorted()
                     ? key.getTextBytes().toByteArray()
                     : io.holdfast.statemachine.values.ValueRules.keyBytes(key);
             stored.add(MapEntry.newBuilder()
                     .setKey(key)
-                    .setValue(view.require(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(row.getContents(), bytes))
-                            .getValue())
+                    .setValue(
+                            view.require(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(row.getContents(), bytes))
+                                    .getValue())
                     .build());
         }
         unless(
@@ -402,7 +402,7 @@ final class DictModel extends ObjectModel {
                 id,
                 stored,
                 entries);
-        int rows = view.scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(row.getContents()), Integer.MAX_VALUE)
+        int rows = view.scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(row.getContents()), Integer.MAX_VALUE)
                 .size();
         unless(
                 rows == entries.size(),
@@ -420,7 +420,7 @@ final class DictModel extends ObjectModel {
 
     private void checkDeadlines(View view, DictRow row) {
         Map<String, Long> stored = new TreeMap<>();
-        view.scan(Tables.DICT_EXPIRIES, Tables.DICT_EXPIRIES.key(row.getContents()), Integer.MAX_VALUE)
+        view.scan(DictTables.DICT_EXPIRIES, DictTables.DICT_EXPIRIES.key(row.getContents()), Integer.MAX_VALUE)
                 .forEach(expiry -> stored.put(
                         CanonicalText.text(expiry.row().getKey()), expiry.key().number(1)));
         unless(
@@ -441,12 +441,12 @@ final class DictModel extends ObjectModel {
 
     @Override
     public void checkGone(View view) {
-        boolean gone = view.get(Tables.DICTS, Tables.DICTS.key(id)) == null
-                && view.scan(Tables.DICT_ORDER, Tables.DICT_ORDER.key(contents), 1)
+        boolean gone = view.get(DictTables.DICTS, DictTables.DICTS.key(id)) == null
+                && view.scan(DictTables.DICT_ORDER, DictTables.DICT_ORDER.key(contents), 1)
                         .isEmpty()
-                && view.scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(contents), 1)
+                && view.scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(contents), 1)
                         .isEmpty()
-                && view.scan(Tables.DICT_EXPIRIES, Tables.DICT_EXPIRIES.key(contents), 1)
+                && view.scan(DictTables.DICT_EXPIRIES, DictTables.DICT_EXPIRIES.key(contents), 1)
                         .isEmpty();
         unless(gone, Invariant.NOTHING_LEFT, "dict %s", id);
     }

@@ -235,13 +235,13 @@ class DictTest {
 
     private int orderRows() {
         return script.view()
-                .scan(Tables.DICT_ORDER, Tables.DICT_ORDER.key(), Integer.MAX_VALUE)
+                .scan(DictTables.DICT_ORDER, DictTables.DICT_ORDER.key(), Integer.MAX_VALUE)
                 .size();
     }
 
     private int entryRows() {
         return script.view()
-                .scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(), Integer.MAX_VALUE)
+                .scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(), Integer.MAX_VALUE)
                 .size();
     }
 

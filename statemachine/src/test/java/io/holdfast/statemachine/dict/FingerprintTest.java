@@ -23,7 +23,6 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.list.ListDsl;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.values.ValueRules;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +69,7 @@ class FingerprintTest {
 
     private int rows() {
         return script.view()
-                .scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(), 100)
+                .scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(), 100)
                 .size();
     }
 

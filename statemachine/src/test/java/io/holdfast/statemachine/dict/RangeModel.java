@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.DictRange;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -57,12 +56,13 @@ final class RangeModel {
 
     /** Checks that the range in the row of the dict contains all entries. */
     static void check(View view, DictRow dict) {
-        int within =
-                view.scan(Tables.DICT_ENTRIES, Tables.DICT_ENTRIES.key(dict.getContents()), Integer.MAX_VALUE).stream()
-                        .filter(row -> row.key().compareTo(Key.of(dict.getKeysFrom())) >= 0
-                                && row.key().compareTo(Key.of(dict.getKeysTo())) < 0)
-                        .toList()
-                        .size();
+        int within = view
+                .scan(DictTables.DICT_ENTRIES, DictTables.DICT_ENTRIES.key(dict.getContents()), Integer.MAX_VALUE)
+                .stream()
+                .filter(row -> row.key().compareTo(Key.of(dict.getKeysFrom())) >= 0
+                        && row.key().compareTo(Key.of(dict.getKeysTo())) < 0)
+                .toList()
+                .size();
         unless(within == dict.getSize(), Invariant.SEMANTICS, "only %s entries are in the range of %s", within, dict);
     }
 

@@ -8,7 +8,6 @@ import io.holdfast.protocol.v1.SetPop;
 import io.holdfast.protocol.v1.SetUpdate;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.RareOperations;
@@ -21,7 +20,7 @@ import java.util.Map;
 public final class SetGenerator implements KindGenerator {
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.SETS);
+        return List.of(DictTables.SETS);
     }
 
     @Override

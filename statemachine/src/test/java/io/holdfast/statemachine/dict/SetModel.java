@@ -22,7 +22,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
@@ -102,12 +101,12 @@ final class SetModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        DictRow row = view.require(Tables.SETS, Tables.SETS.key(id));
-        List<Value> stored = rows(view, Tables.DICT_ORDER).stream()
+        DictRow row = view.require(DictTables.SETS, DictTables.SETS.key(id));
+        List<Value> stored = rows(view, DictTables.DICT_ORDER).stream()
                 .map(each -> each.row().getKey())
                 .toList();
         boolean isRight = stored.equals(List.copyOf(elements.values()))
-                && rows(view, Tables.DICT_ENTRIES).size() == elements.size()
+                && rows(view, DictTables.DICT_ENTRIES).size() == elements.size()
                 && row.getSize() == elements.size()
                 && row.getVersion() == version;
         unless(isRight, Invariant.SEMANTICS, "set %s has %s and %s, not %s", id, row, stored, elements);
@@ -115,9 +114,9 @@ final class SetModel extends ObjectModel {
 
     @Override
     public void checkGone(View view) {
-        boolean isGone = view.get(Tables.SETS, Tables.SETS.key(id)) == null
-                && rows(view, Tables.DICT_ORDER).isEmpty()
-                && rows(view, Tables.DICT_ENTRIES).isEmpty();
+        boolean isGone = view.get(DictTables.SETS, DictTables.SETS.key(id)) == null
+                && rows(view, DictTables.DICT_ORDER).isEmpty()
+                && rows(view, DictTables.DICT_ENTRIES).isEmpty();
         unless(isGone, Invariant.NOTHING_LEFT, "set %s", id);
     }
 

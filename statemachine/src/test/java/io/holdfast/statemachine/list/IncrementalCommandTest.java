@@ -168,7 +168,7 @@ class IncrementalCommandTest {
     }
 
     private ListRow row() {
-        return script.view().require(Tables.LISTS, Tables.LISTS.key(list.value()));
+        return script.view().require(ListTables.LISTS, ListTables.LISTS.key(list.value()));
     }
 
     private List<Value> stored() {
@@ -198,7 +198,7 @@ class IncrementalCommandTest {
 
     /** Checks that only these contents have rows, and that no work is left. */
     private void checkNodes(long contents) {
-        assertThat(script.view().scan(Tables.LIST_NODES, Tables.LIST_NODES.key(), Integer.MAX_VALUE))
+        assertThat(script.view().scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(), Integer.MAX_VALUE))
                 .allMatch(node -> node.key().number(0) == contents);
         assertThat(rows(Tables.SWEEPS) + rows(Tables.SERVED)).isZero();
     }
@@ -350,7 +350,7 @@ class IncrementalCommandTest {
                         .filter(reported -> reported.outcome().getRefused().getCode() == RefusalCode.OBJECT_DELETED)
                         .map(Completion::sequence))
                 .containsExactly(sorted, appended);
-        assertThat(rows(Tables.LIST_NODES) + rows(Tables.WAITERS) + rows(Tables.LISTS))
+        assertThat(rows(ListTables.LIST_NODES) + rows(Tables.WAITERS) + rows(ListTables.LISTS))
                 .isZero();
         checkNodes(0);
     }
@@ -407,11 +407,11 @@ class IncrementalCommandTest {
         someEntries();
         // The first leaf of the list, which is read last, is missing.
         long leaf = script.view()
-                .require(Tables.LIST_NODES, Tables.LIST_NODES.key(row().getContents(), 0))
+                .require(ListTables.LIST_NODES, ListTables.LIST_NODES.key(row().getContents(), 0))
                 .getChildren(0)
                 .getNode();
-        script.change(
-                context -> context.rows().delete(Tables.LIST_NODES, Tables.LIST_NODES.key(row().getContents(), leaf)));
+        script.change(context ->
+                context.rows().delete(ListTables.LIST_NODES, ListTables.LIST_NODES.key(row().getContents(), leaf)));
         List<Completion> reported = new ArrayList<>();
         for (int entries = 0; reported.size() < 2; entries++) {
             assertThat(entries).isLessThan(1_000);

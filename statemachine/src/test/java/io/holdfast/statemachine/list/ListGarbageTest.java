@@ -106,7 +106,7 @@ class ListGarbageTest {
         finish();
         assertThat(isAlive(first)).isFalse();
         assertThat(isAlive(second)).isFalse();
-        assertThat(script.view().scan(Tables.LIST_NODES, Tables.LIST_NODES.key(), 1))
+        assertThat(script.view().scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(), 1))
                 .isEmpty();
     }
 

@@ -9,7 +9,6 @@ import io.holdfast.protocol.v1.Slice;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -38,7 +37,7 @@ public final class ListGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.LISTS);
+        return List.of(ListTables.LISTS);
     }
 
     @Override

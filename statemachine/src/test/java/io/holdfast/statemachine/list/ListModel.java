@@ -24,7 +24,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.rows.ListChild;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.ListRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ModelWait;
@@ -315,7 +314,7 @@ final class ListModel extends ObjectModel {
         if (!elements.all.isEmpty()) {
             world.sweepLater(references(elements.all));
             elements.all.clear();
-            ListRow row = after.get(Tables.LISTS, Tables.LISTS.key(id));
+            ListRow row = after.get(ListTables.LISTS, ListTables.LISTS.key(id));
             contents = row == null ? contents : row.getContents();
             version = contents;
         }
@@ -332,7 +331,7 @@ final class ListModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        ListRow row = view.require(Tables.LISTS, Tables.LISTS.key(id));
+        ListRow row = view.require(ListTables.LISTS, ListTables.LISTS.key(id));
         contents = contents == UNKNOWN ? row.getContents() : contents;
         WaitQueueRows.check(view, this, row.getWaiters(), world);
         unless(
@@ -352,7 +351,7 @@ final class ListModel extends ObjectModel {
         List<Value> stored = new ArrayList<>();
         int reached = row.getSize() == 0 ? 0 : walk(view, 0, stored);
         unless(stored.equals(elements.all), Invariant.SEMANTICS, "list %s is %s, not %s", id, stored, elements.all);
-        int rows = view.scan(Tables.LIST_NODES, Tables.LIST_NODES.key(contents), Integer.MAX_VALUE)
+        int rows = view.scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(contents), Integer.MAX_VALUE)
                 .size();
         unless(rows == reached, Invariant.CONSISTENT_ROWS, "list %s has %s nodes in %s rows", id, reached, rows);
         long bytes = stored.stream().mapToLong(Value::getSerializedSize).sum();
@@ -361,7 +360,7 @@ final class ListModel extends ObjectModel {
 
     /** Adds the elements under a node to the list, and returns the number of nodes. */
     private int walk(View view, long number, List<Value> stored) {
-        ListNodeRow node = view.require(Tables.LIST_NODES, Tables.LIST_NODES.key(contents, number));
+        ListNodeRow node = view.require(ListTables.LIST_NODES, ListTables.LIST_NODES.key(contents, number));
         stored.addAll(node.getElementsList());
         int nodes = 1;
         for (ListChild child : node.getChildrenList()) {
@@ -380,8 +379,8 @@ final class ListModel extends ObjectModel {
 
     @Override
     public void checkGone(View view) {
-        boolean gone = view.get(Tables.LISTS, Tables.LISTS.key(id)) == null
-                && view.scan(Tables.LIST_NODES, Tables.LIST_NODES.key(contents), 1)
+        boolean gone = view.get(ListTables.LISTS, ListTables.LISTS.key(id)) == null
+                && view.scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(contents), 1)
                         .isEmpty();
         unless(gone, Invariant.NOTHING_LEFT, "list %s", id);
     }

@@ -294,7 +294,7 @@ class ListTest {
         assertThat(elements()).isEqualTo("[0,2,4,6,9]");
         script.play("a list.keep L 0,0,0,0,0 | a done");
         assertThat(elements()).isEqualTo("[]");
-        assertThat(script.view().scan(Tables.LIST_NODES, Tables.LIST_NODES.key(), 1))
+        assertThat(script.view().scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(), 1))
                 .isEmpty();
     }
 
@@ -344,7 +344,7 @@ class ListTest {
         for (int i = 0; i < 10; i++) {
             script.tick(1);
         }
-        assertThat(script.view().scan(Tables.LIST_NODES, Tables.LIST_NODES.key(), 10))
+        assertThat(script.view().scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(), 10))
                 .hasSize(1);
         assertThat(script.view().scan(Tables.SWEEPS, Tables.SWEEPS.key(), 1)).isEmpty();
     }

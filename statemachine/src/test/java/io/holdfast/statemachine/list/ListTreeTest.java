@@ -9,7 +9,6 @@ import io.holdfast.statemachine.rows.ListChild;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.Rows;
-import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +49,8 @@ class ListTreeTest {
         }
         splice(0, model.size(), List.of());
         check();
-        assertThat(rows.scan(Tables.LIST_NODES, Tables.LIST_NODES.key(), 1)).isEmpty();
+        assertThat(rows.scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(), 1))
+                .isEmpty();
     }
 
     private static List<Value> values(SplittableRandom random, int count) {
@@ -118,7 +118,7 @@ class ListTreeTest {
     }
 
     private long leaves() {
-        return rows.scan(Tables.LIST_NODES, Tables.LIST_NODES.key(CONTENTS), Integer.MAX_VALUE).stream()
+        return rows.scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(CONTENTS), Integer.MAX_VALUE).stream()
                 .filter(row -> !ListNodes.isInner(row.row()))
                 .count();
     }
@@ -132,7 +132,7 @@ class ListTreeTest {
         int reached = walk(ListNodes.child(ListNodes.ROOT, nodes.node(ListNodes.ROOT)), 0, depths);
         assertThat(reached)
                 .as("nodes that are reached")
-                .isEqualTo(rows.scan(Tables.LIST_NODES, Tables.LIST_NODES.key(CONTENTS), Integer.MAX_VALUE)
+                .isEqualTo(rows.scan(ListTables.LIST_NODES, ListTables.LIST_NODES.key(CONTENTS), Integer.MAX_VALUE)
                         .size());
         assertThat(depths.stream().distinct()).as("depths of leaves").hasSize(1);
     }

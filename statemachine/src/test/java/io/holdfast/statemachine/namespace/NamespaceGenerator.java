@@ -8,7 +8,6 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.SeededRandom;
@@ -25,7 +24,7 @@ public final class NamespaceGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.NAMESPACES);
+        return List.of(NamespaceTables.NAMESPACES);
     }
 
     @Override

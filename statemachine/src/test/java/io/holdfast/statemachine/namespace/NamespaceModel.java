@@ -20,7 +20,6 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.dict.CanonicalText;
 import io.holdfast.statemachine.rows.NamespaceRow;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
@@ -125,7 +124,7 @@ final class NamespaceModel extends ObjectModel {
     @Override
     public void releaseContents(WorldModel world, View after) {
         destroy(world);
-        NamespaceRow row = after.get(Tables.NAMESPACES, Tables.NAMESPACES.key(id));
+        NamespaceRow row = after.get(NamespaceTables.NAMESPACES, NamespaceTables.NAMESPACES.key(id));
         contents = row == null ? contents : row.getContents();
     }
 
@@ -139,12 +138,12 @@ final class NamespaceModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        NamespaceRow row = view.require(Tables.NAMESPACES, Tables.NAMESPACES.key(id));
+        NamespaceRow row = view.require(NamespaceTables.NAMESPACES, NamespaceTables.NAMESPACES.key(id));
         unless(row.getSize() == attributes.size(), Invariant.SEMANTICS, "namespace %s has size %s", id, row.getSize());
         List<NamespaceAttribute> stored = view
                 .scan(
-                        Tables.NAMESPACE_ATTRIBUTES,
-                        Tables.NAMESPACE_ATTRIBUTES.key(row.getContents()),
+                        NamespaceTables.NAMESPACE_ATTRIBUTES,
+                        NamespaceTables.NAMESPACE_ATTRIBUTES.key(row.getContents()),
                         Integer.MAX_VALUE)
                 .stream()
                 .map(attribute ->
@@ -161,8 +160,11 @@ final class NamespaceModel extends ObjectModel {
 
     @Override
     public void checkGone(View view) {
-        boolean gone = view.get(Tables.NAMESPACES, Tables.NAMESPACES.key(id)) == null
-                && view.scan(Tables.NAMESPACE_ATTRIBUTES, Tables.NAMESPACE_ATTRIBUTES.key(contents), 1)
+        boolean gone = view.get(NamespaceTables.NAMESPACES, NamespaceTables.NAMESPACES.key(id)) == null
+                && view.scan(
+                                NamespaceTables.NAMESPACE_ATTRIBUTES,
+                                NamespaceTables.NAMESPACE_ATTRIBUTES.key(contents),
+                                1)
                         .isEmpty();
         unless(gone, Invariant.NOTHING_LEFT, "namespace %s", id);
     }

@@ -21,7 +21,6 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.TestValues;
-import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,7 +118,8 @@ class NamespaceTest {
                 a namespace.set N x 1          | a OBJECT_DELETED
                 a lock.acquire L               | a OBJECT_DELETED
                 """);
-        assertThat(script.view().scan(Tables.NAMESPACE_ATTRIBUTES, Tables.NAMESPACE_ATTRIBUTES.key(), 1))
+        assertThat(script.view()
+                        .scan(NamespaceTables.NAMESPACE_ATTRIBUTES, NamespaceTables.NAMESPACE_ATTRIBUTES.key(), 1))
                 .isEmpty();
     }
 

@@ -5,7 +5,6 @@ import static io.holdfast.statemachine.world.Violation.unless;
 
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.store.Key;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.WorldModel;
@@ -86,7 +85,7 @@ final class DelayModel {
     }
 
     private Key key(Delayed item) {
-        return Tables.QUEUE_DELAYED.key(queue.contents, item.deadline(), item.ticket());
+        return QueueTables.QUEUE_DELAYED.key(queue.contents, item.deadline(), item.ticket());
     }
 
     private void arm(WorldModel world, long deadline) {
@@ -101,15 +100,15 @@ final class DelayModel {
 
     /** Compares the rows with the model. */
     void check(View view, QueueRow row) {
-        List<Delayed> stored =
-                view.scan(Tables.QUEUE_DELAYED, Tables.QUEUE_DELAYED.key(row.getContents()), Integer.MAX_VALUE).stream()
-                        .map(each -> new Delayed(
-                                each.key().number(2),
-                                each.key().number(1),
-                                new QueueState.Item(
-                                        each.row().getValue(), each.row().getDeliveries()),
-                                each.row().getDeliveries() > 0))
-                        .toList();
+        List<Delayed> stored = view
+                .scan(QueueTables.QUEUE_DELAYED, QueueTables.QUEUE_DELAYED.key(row.getContents()), Integer.MAX_VALUE)
+                .stream()
+                .map(each -> new Delayed(
+                        each.key().number(2),
+                        each.key().number(1),
+                        new QueueState.Item(each.row().getValue(), each.row().getDeliveries()),
+                        each.row().getDeliveries() > 0))
+                .toList();
         unless(stored.equals(inOrder()), Invariant.SEMANTICS, "queue %s delays %s, not %s", queue.id, stored, byTicket);
         Map<Long, Long> tickets = new TreeMap<>();
         view.scan(QueueDelays.QUEUE_TICKETS, QueueDelays.QUEUE_TICKETS.key(row.getContents()), Integer.MAX_VALUE)

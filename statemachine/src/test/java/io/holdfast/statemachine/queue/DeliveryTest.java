@@ -29,7 +29,7 @@ class DeliveryTest {
                 b queue.ack Q 1               | b NOT_HELD
                 a queue.get Q within 0        | a timed-out
                 """);
-        assertThat(script.view().scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(), 1))
+        assertThat(script.view().scan(QueueTables.QUEUE_CONSUMERS, QueueTables.QUEUE_CONSUMERS.key(), 1))
                 .isEmpty();
         assertThat(script.view().scan(Tables.HOLDINGS, Tables.HOLDINGS.key(), 1))
                 .isEmpty();
@@ -350,7 +350,7 @@ class DeliveryTest {
                 c queue.ack Q 2               | c OBJECT_DELETED
                 close c                       | -
                 """);
-        assertThat(script.view().scan(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(), 1))
+        assertThat(script.view().scan(QueueTables.QUEUE_DELIVERIES, QueueTables.QUEUE_DELIVERIES.key(), 1))
                 .isEmpty();
         assertThat(script.view().scan(Tables.HOLDINGS, Tables.HOLDINGS.key(), 1))
                 .isEmpty();

@@ -43,7 +43,7 @@ public final class QueueGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.QUEUES, Tables.QUEUE_CONSUMERS);
+        return List.of(Tables.QUEUES, QueueTables.QUEUE_CONSUMERS);
     }
 
     @Override

@@ -94,14 +94,17 @@ final class QueueRowsCheck {
 
     private static NavigableMap<Long, QueueState.Item> items(View view, QueueRow row) {
         TreeMap<Long, QueueState.Item> items = new TreeMap<>();
-        view.scan(Tables.QUEUE_ITEMS, Tables.QUEUE_ITEMS.key(row.getContents()), Integer.MAX_VALUE)
+        view.scan(QueueTables.QUEUE_ITEMS, QueueTables.QUEUE_ITEMS.key(row.getContents()), Integer.MAX_VALUE)
                 .forEach(item -> items.put(item.key().number(1), item(item.row())));
         return items;
     }
 
     private static Map<Long, Map<Long, QueueState.Item>> delivered(View view, QueueRow row) {
         Map<Long, Map<Long, QueueState.Item>> out = new TreeMap<>();
-        view.scan(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(row.getDeliveries()), Integer.MAX_VALUE)
+        view.scan(
+                        QueueTables.QUEUE_DELIVERIES,
+                        QueueTables.QUEUE_DELIVERIES.key(row.getDeliveries()),
+                        Integer.MAX_VALUE)
                 .forEach(item -> out.computeIfAbsent(item.key().number(1), first -> new TreeMap<>())
                         .put(item.key().number(2), item(item.row())));
         return out;
@@ -113,7 +116,7 @@ final class QueueRowsCheck {
 
     private static void consumers(View view, long queue, long deliveries, Map<Long, Map<Long, QueueState.Item>> out) {
         List<View.Row<QueueConsumerRow>> rows =
-                view.scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(queue), Integer.MAX_VALUE);
+                view.scan(QueueTables.QUEUE_CONSUMERS, QueueTables.QUEUE_CONSUMERS.key(queue), Integer.MAX_VALUE);
         unless(
                 rows.size() == out.size()
                         && rows.stream()
@@ -138,7 +141,10 @@ final class QueueRowsCheck {
 
     private static long bytes(View view, long deliveries, long session) {
         return view
-                .scan(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(deliveries, session), Integer.MAX_VALUE)
+                .scan(
+                        QueueTables.QUEUE_DELIVERIES,
+                        QueueTables.QUEUE_DELIVERIES.key(deliveries, session),
+                        Integer.MAX_VALUE)
                 .stream()
                 .mapToLong(item -> item.row().getSerializedSize())
                 .sum();
@@ -146,13 +152,13 @@ final class QueueRowsCheck {
 
     static boolean areGone(View view, QueueState model) {
         return view.get(Tables.QUEUES, Tables.QUEUES.key(model.id)) == null
-                && view.scan(Tables.QUEUE_ITEMS, Tables.QUEUE_ITEMS.key(model.contents), 1)
+                && view.scan(QueueTables.QUEUE_ITEMS, QueueTables.QUEUE_ITEMS.key(model.contents), 1)
                         .isEmpty()
-                && view.scan(Tables.QUEUE_DELIVERIES, Tables.QUEUE_DELIVERIES.key(model.deliveries), 1)
+                && view.scan(QueueTables.QUEUE_DELIVERIES, QueueTables.QUEUE_DELIVERIES.key(model.deliveries), 1)
                         .isEmpty()
-                && view.scan(Tables.QUEUE_DELAYED, Tables.QUEUE_DELAYED.key(model.contents), 1)
+                && view.scan(QueueTables.QUEUE_DELAYED, QueueTables.QUEUE_DELAYED.key(model.contents), 1)
                         .isEmpty()
-                && view.scan(Tables.QUEUE_CONSUMERS, Tables.QUEUE_CONSUMERS.key(model.id), 1)
+                && view.scan(QueueTables.QUEUE_CONSUMERS, QueueTables.QUEUE_CONSUMERS.key(model.id), 1)
                         .isEmpty();
     }
 }

@@ -197,12 +197,12 @@ class QueueTest {
         script.work(500);
         script.play("a queue.clear Q | a ok");
         assertThat(inspect().getSize()).isZero();
-        assertThat(script.view().scan(Tables.QUEUE_ITEMS, Tables.QUEUE_ITEMS.key(), 5_000))
+        assertThat(script.view().scan(QueueTables.QUEUE_ITEMS, QueueTables.QUEUE_ITEMS.key(), 5_000))
                 .hasSizeBetween(1, 999);
         script.play("a queue.put Q 8 | a ok");
         script.play("a queue.get Q   | a got 8");
         assertThat(script.finish()).hasSizeGreaterThan(1);
-        assertThat(script.view().scan(Tables.QUEUE_ITEMS, Tables.QUEUE_ITEMS.key(), 1))
+        assertThat(script.view().scan(QueueTables.QUEUE_ITEMS, QueueTables.QUEUE_ITEMS.key(), 1))
                 .isEmpty();
     }
 
@@ -305,9 +305,9 @@ class QueueTest {
     private void assertNothingIsLeft() {
         for (Table<?> table : List.of(
                 Tables.QUEUES,
-                Tables.QUEUE_ITEMS,
-                Tables.QUEUE_DELIVERIES,
-                Tables.QUEUE_CONSUMERS,
+                QueueTables.QUEUE_ITEMS,
+                QueueTables.QUEUE_DELIVERIES,
+                QueueTables.QUEUE_CONSUMERS,
                 Tables.WAITERS,
                 Tables.OBJECTS)) {
             assertThat(script.view().scan(table, table.key(), 1))

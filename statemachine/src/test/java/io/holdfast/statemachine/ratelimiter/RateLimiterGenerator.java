@@ -5,7 +5,6 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.KindGenerator;
 import io.holdfast.statemachine.world.ObjectModel;
 import io.holdfast.statemachine.world.RareOperations;
@@ -20,7 +19,7 @@ public final class RateLimiterGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(RateLimiterMachine.RATE_LIMITERS, Tables.BUCKETS, RateLimiterMachine.BUCKET_TIMERS);
+        return List.of(RateLimiterMachine.RATE_LIMITERS, RateLimiterMachine.BUCKETS, RateLimiterMachine.BUCKET_TIMERS);
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.holdfast.protocol.v1.RateLimiterReserve;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.store.Table;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.Invariant;
 import io.holdfast.statemachine.world.ObjectModel;
@@ -133,9 +132,10 @@ final class RateLimiterModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        List<String> keys = view.scan(Tables.BUCKETS, Tables.BUCKETS.key(id), Integer.MAX_VALUE).stream()
-                .map(row -> row.key().text(1))
-                .toList();
+        List<String> keys =
+                view.scan(RateLimiterMachine.BUCKETS, RateLimiterMachine.BUCKETS.key(id), Integer.MAX_VALUE).stream()
+                        .map(row -> row.key().text(1))
+                        .toList();
         unless(
                 keys.equals(stored.values().stream().sorted().toList()),
                 Invariant.CONSISTENT_ROWS,

@@ -195,7 +195,8 @@ class RateLimiterTest {
     }
 
     private void assertNoBuckets() {
-        for (Table<?> table : List.<Table<?>>of(Tables.BUCKETS, RateLimiterMachine.BUCKET_TIMERS, Tables.TIMERS)) {
+        for (Table<?> table :
+                List.<Table<?>>of(RateLimiterMachine.BUCKETS, RateLimiterMachine.BUCKET_TIMERS, Tables.TIMERS)) {
             assertThat(script.view().scan(table, table.key(), 1))
                     .as("%s", table)
                     .isEmpty();

@@ -35,7 +35,7 @@ public final class SemaphoreGenerator implements KindGenerator {
 
     @Override
     public List<Table<?>> objectTables() {
-        return List.of(Tables.SEMAPHORES, Tables.SEMAPHORE_HOLDERS);
+        return List.of(SemaphoreMachine.SEMAPHORES, Tables.SEMAPHORE_HOLDERS);
     }
 
     @Override

@@ -199,7 +199,7 @@ final class SemaphoreModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        SemaphoreRow row = view.require(Tables.SEMAPHORES, Tables.SEMAPHORES.key(id));
+        SemaphoreRow row = view.require(SemaphoreMachine.SEMAPHORES, SemaphoreMachine.SEMAPHORES.key(id));
         List<View.Row<SemaphoreHolderRow>> holders =
                 view.scan(Tables.SEMAPHORE_HOLDERS, Tables.SEMAPHORE_HOLDERS.key(id), Integer.MAX_VALUE);
         long heldByAll =
@@ -237,7 +237,7 @@ final class SemaphoreModel extends ObjectModel {
     @Override
     public void checkGone(View view) {
         unless(
-                view.get(Tables.SEMAPHORES, Tables.SEMAPHORES.key(id)) == null
+                view.get(SemaphoreMachine.SEMAPHORES, SemaphoreMachine.SEMAPHORES.key(id)) == null
                         && view.scan(Tables.SEMAPHORE_HOLDERS, Tables.SEMAPHORE_HOLDERS.key(id), 1)
                                 .isEmpty(),
                 Invariant.NOTHING_LEFT,

@@ -220,7 +220,8 @@ class SemaphoreTest {
                 a semaphore.release S 1       | a OBJECT_DELETED
                 tick 10s                      | -
                 """);
-        for (Table<?> table : List.of(Tables.SEMAPHORES, Tables.SEMAPHORE_HOLDERS, Tables.HOLDINGS, Tables.WAITERS)) {
+        for (Table<?> table :
+                List.of(SemaphoreMachine.SEMAPHORES, Tables.SEMAPHORE_HOLDERS, Tables.HOLDINGS, Tables.WAITERS)) {
             assertThat(script.view().scan(table, table.key(), 1))
                     .as("%s", table)
                     .isEmpty();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.dict.DictTables;
+import io.holdfast.statemachine.queue.QueueTables;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
 import java.lang.reflect.Proxy;
@@ -18,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests of rows over a buffer, against a plain {@link MemoryStore} that receives each change at once. */
 class BufferedRowsTest {
-    private static final Table<QueueItemRow> ITEMS = Tables.QUEUE_ITEMS;
-    private static final Table<DictOrderRow> ORDER = Tables.DICT_ORDER;
+    private static final Table<QueueItemRow> ITEMS = QueueTables.QUEUE_ITEMS;
+    private static final Table<DictOrderRow> ORDER = DictTables.DICT_ORDER;
 
     private final MemoryStore below = new MemoryStore();
     private final List<Key> seeks = new ArrayList<>();
@@ -144,7 +146,7 @@ class BufferedRowsTest {
 
     @Test
     void longQueue_keepsOnlyItsLatestItems() {
-        for (int i = 1; i <= BufferedStore.ITEMS_PER_QUEUE + StoreMemory.DEFAULT.bufferRows(); i++) {
+        for (int i = 1; i <= BufferedStore.KEPT_ITEMS + StoreMemory.DEFAULT.bufferRows(); i++) {
             put(ITEMS, ITEMS.key(1, i), item(1));
         }
         rows.commit();

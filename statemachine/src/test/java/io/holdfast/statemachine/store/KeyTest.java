@@ -4,6 +4,7 @@ package io.holdfast.statemachine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.statemachine.Kinds;
+import io.holdfast.statemachine.dict.DictTables;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ class KeyTest {
             assertThat(key.number(2)).isEqualTo(9);
         }
         assertThat(Tables.NAMES.key("a/é").text(0)).isEqualTo("a/é");
-        assertThat(Tables.DICT_ENTRIES
+        assertThat(DictTables.DICT_ENTRIES
                         .key(5, "x".getBytes(StandardCharsets.UTF_8))
                         .text(1))
                 .isEqualTo("x");

@@ -12,6 +12,8 @@ import io.holdfast.protocol.v1.MapValue;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.TestValues;
+import io.holdfast.statemachine.dict.DictTables;
+import io.holdfast.statemachine.list.ListTables;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.ListNodeRow;
 import io.holdfast.statemachine.rows.NameRow;
@@ -27,16 +29,21 @@ class RowWeightTest {
             .build();
 
     /** Returns the estimated heap size of the row divided by its serialized size. */
-    private static double times(MessageLite row) {
-        return (double) RowWeight.of(row, row.getSerializedSize()) / row.getSerializedSize();
+    private static double times(Table<?> table, MessageLite row) {
+        return (double) table.weight().heapBytes(row, row.getSerializedSize()) / row.getSerializedSize();
     }
 
     @Test
     void manySmallValues_weighManyTimesTheirBytes() {
-        assertThat(times(DictEntryRow.newBuilder().setValue(NUMBERS).build())).isGreaterThan(10);
-        assertThat(times(ListNodeRow.newBuilder()
-                        .addAllElements(NUMBERS.getList().getElementsList())
-                        .build()))
+        assertThat(times(
+                        DictTables.DICT_ENTRIES,
+                        DictEntryRow.newBuilder().setValue(NUMBERS).build()))
+                .isGreaterThan(10);
+        assertThat(times(
+                        ListTables.LIST_NODES,
+                        ListNodeRow.newBuilder()
+                                .addAllElements(NUMBERS.getList().getElementsList())
+                                .build()))
                 .isGreaterThan(10);
         Value map = Value.newBuilder()
                 .setMap(MapValue.newBuilder()
@@ -44,32 +51,39 @@ class RowWeightTest {
                                 .setKey(TestValues.integer(1))
                                 .setValue(NUMBERS)))
                 .build();
-        assertThat(times(DictEntryRow.newBuilder().setValue(map).build())).isGreaterThan(10);
+        assertThat(times(
+                        DictTables.DICT_ENTRIES,
+                        DictEntryRow.newBuilder().setValue(map).build()))
+                .isGreaterThan(10);
     }
 
     @Test
     void oneLargeValue_andRowsWithout_weighAboutTheirBytes() {
         Value text = TestValues.text("x".repeat(100_000));
-        assertThat(times(DictEntryRow.newBuilder().setValue(text).build())).isBetween(1.0, 1.01);
-        assertThat(times(NameRow.newBuilder().setObject(1L << 40).build())).isEqualTo(1);
+        assertThat(times(
+                        DictTables.DICT_ENTRIES,
+                        DictEntryRow.newBuilder().setValue(text).build()))
+                .isBetween(1.0, 1.01);
+        assertThat(times(Tables.NAMES, NameRow.newBuilder().setObject(1L << 40).build()))
+                .isEqualTo(1);
     }
 
     @Test
     void readOfManySmallValues_isMoreWorkThanItsBytes_withAndWithoutTheCache() {
         MemoryStore store = new MemoryStore();
-        Key key = Tables.DICT_ENTRIES.key(1);
+        Key key = DictTables.DICT_ENTRIES.key(1);
         Rows cached = new Rows(store);
         cached.insert(
-                Tables.DICT_ENTRIES,
+                DictTables.DICT_ENTRIES,
                 key,
                 DictEntryRow.newBuilder().setValue(NUMBERS).build());
         cached.commit();
         Rows restarted = new Rows(store);
         Rows scanning = new Rows(store);
 
-        cached.require(Tables.DICT_ENTRIES, key);
-        restarted.require(Tables.DICT_ENTRIES, key);
-        scanning.scan(Tables.DICT_ENTRIES, key, 1);
+        cached.require(DictTables.DICT_ENTRIES, key);
+        restarted.require(DictTables.DICT_ENTRIES, key);
+        scanning.scan(DictTables.DICT_ENTRIES, key, 1);
 
         assertThat(cached.work())
                 .isGreaterThan(1_000)
@@ -83,7 +97,7 @@ class RowWeightTest {
         for (Table<?> table : Kinds.ALL.tables()) {
             Message row = withNumbers(((Message) table.parse(new byte[0])).toBuilder(), new HashSet<>());
             if (row != null && table != Tables.OBJECTS) { // it stores parameters without their initial values
-                assertThat(times(row)).as(table.name()).isGreaterThan(10);
+                assertThat(times(table, row)).as(table.name()).isGreaterThan(10);
             }
         }
     }

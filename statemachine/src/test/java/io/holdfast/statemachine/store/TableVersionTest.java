@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a command whose rules write to a table of version 2. */
 class TableVersionTest implements KindRegistry {
-    private static final Table<EventRow> LATER = new Table<>(100, "LATER", EventRow.parser(), 2);
+    private static final Table<EventRow> LATER = Table.withoutValues(100, "LATER", EventRow.parser(), 2);
 
     private final EntryApplier applier = new EntryApplier(new MemoryStore(), this);
 
@@ -73,6 +73,11 @@ class TableVersionTest implements KindRegistry {
         context.rows().upsert(Tables.EVENTS, Tables.EVENTS.key(1), EventRow.getDefaultInstance());
         context.rows().upsert(LATER, LATER.key(1), EventRow.getDefaultInstance());
         return CommandOutcome.acknowledged();
+    }
+
+    @Override
+    public List<Table<?>> tables() {
+        return Tables.declared();
     }
 
     @Override

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.holdfast.statemachine.Kinds;
 import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,16 @@ class TablesTest {
     @Test
     void declaredTables_areInTheOrderOfTheirNumbers() {
         assertThat(Tables.declared().stream().map(Table::prefix).toList()).isSorted();
+    }
+
+    /** A state may be in the middle of its first count, so the order is a part of the stored format. */
+    @Test
+    void tablesWithUsage_keepTheirTurns() {
+        assertThat(Kinds.ALL.tables().stream()
+                        .filter(table -> table.usage().turn() > 0)
+                        .sorted(Comparator.comparingInt(table -> table.usage().turn()))
+                        .map(table -> (int) table.prefix()))
+                .startsWith(6, 3, 8, 23, 100, 24, 30, 31, 32, 34, 36, 37, 38, 39, 90, 77, 96);
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.holdfast.protocol.v1.ValueCompareAndSet;
 import io.holdfast.protocol.v1.ValueGet;
 import io.holdfast.protocol.v1.ValueQuery;
 import io.holdfast.protocol.v1.ValueReply;
-import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.world.CommonReplies;
 import io.holdfast.statemachine.world.Invariant;
@@ -96,13 +95,18 @@ final class ValueModel extends ObjectModel {
 
     @Override
     public void check(View view, WorldModel world) {
-        Value stored = view.require(Tables.VALUES, Tables.VALUES.key(id)).getValue();
+        Value stored =
+                view.require(ValueMachine.VALUES, ValueMachine.VALUES.key(id)).getValue();
         unless(stored.equals(held), Invariant.SEMANTICS, "value %s holds %s, not %s", id, stored, held);
     }
 
     @Override
     public void checkGone(View view) {
-        unless(view.get(Tables.VALUES, Tables.VALUES.key(id)) == null, Invariant.NOTHING_LEFT, "value %s", id);
+        unless(
+                view.get(ValueMachine.VALUES, ValueMachine.VALUES.key(id)) == null,
+                Invariant.NOTHING_LEFT,
+                "value %s",
+                id);
     }
 
     @Override

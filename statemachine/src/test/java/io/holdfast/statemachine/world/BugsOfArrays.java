@@ -14,8 +14,8 @@ final class BugsOfArrays {
                         "a range that is written stops at the border of a chunk",
                         Invariant.SEMANTICS,
                         "array/ArrayChunks.java",
-                        "rows.upsert(Tables.ARRAY_CHUNKS, key(chunk), row.build());",
-                        "rows.upsert(Tables.ARRAY_CHUNKS, key(chunk), row.build()); return;"),
+                        "rows.upsert(ArrayTables.ARRAY_CHUNKS, key(chunk), row.build());",
+                        "rows.upsert(ArrayTables.ARRAY_CHUNKS, key(chunk), row.build()); return;"),
                 SeededBug.of(
                         "an unsigned cell is read as if it had a sign",
                         Set.of(Invariant.SEMANTICS, Invariant.NO_FAULT),

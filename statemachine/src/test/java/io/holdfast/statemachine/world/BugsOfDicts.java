@@ -53,14 +53,14 @@ final class BugsOfDicts {
                         "popitem ignores the order",
                         Invariant.SEMANTICS,
                         "dict/DictEditor.java",
-                        "context.rows().last(Tables.DICT_ORDER, from, to);",
-                        "context.rows().scan(Tables.DICT_ORDER, from, to, 1).get(0);"),
+                        "context.rows().last(DictTables.DICT_ORDER, from, to);",
+                        "context.rows().scan(DictTables.DICT_ORDER, from, to, 1).get(0);"),
                 SeededBug.of(
                         "popitem finds only the entry that was inserted last",
                         Set.of(Invariant.NO_FAULT, Invariant.SEMANTICS),
                         "dict/DictEditor.java",
-                        "Key from = Tables.DICT_ORDER.key(dict.getContents()); Key to",
-                        "Key from = Tables.DICT_ORDER.key(dict.getContents(), dict.getLastOrder()); Key to"),
+                        "Key from = DictTables.DICT_ORDER.key(dict.getContents()); Key to",
+                        "Key from = DictTables.DICT_ORDER.key(dict.getContents(), dict.getLastOrder()); Key to"),
                 SeededBug.of(
                         "the time to live of a replaced entry still applies",
                         Set.of(Invariant.NO_FAULT, Invariant.SEMANTICS),

@@ -29,7 +29,7 @@ final class BugsOfLists {
                         "an empty node is not removed",
                         Set.of(Invariant.CONSISTENT_ROWS, Invariant.NOTHING_LEFT),
                         "list/ListTree.java",
-                        "rows.delete(Tables.LIST_NODES, nodes.key(number)); return List.of();",
+                        "rows.delete(ListTables.LIST_NODES, nodes.key(number)); return List.of();",
                         "return List.of();"),
                 SeededBug.of(
                         "the references of a replaced element are not released",

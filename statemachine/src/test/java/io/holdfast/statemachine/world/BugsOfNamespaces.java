@@ -32,7 +32,7 @@ final class BugsOfNamespaces {
                         "the garbage collector does not trace namespaces",
                         Set.of(Invariant.NOTHING_LEFT, Invariant.SEMANTICS, Invariant.GARBAGE),
                         "namespace/NamespaceMachine.java",
-                        "return ReferencePage.of(view, Tables.NAMESPACE_ATTRIBUTES, all, from, limit, row -> ValueRules.references(row.getValue()));",
+                        "return ReferencePage.of(view, NamespaceTables.NAMESPACE_ATTRIBUTES, all, from, limit, row -> ValueRules.references(row.getValue()));",
                         "return ReferencePage.EMPTY;"),
                 SeededBug.of(
                         "an attribute may have a name that is reserved for clients",

@@ -12,19 +12,19 @@ final class BugsOfUsage {
                 SeededBug.of(
                         "usage omits taken items that may return",
                         Invariant.USAGE,
-                        "core/UsageRules.java",
-                        "return inTransit(outcome.getDone());",
-                        "return 0;"),
+                        "store/KernelUsage.java",
+                        "inTransit(outcome.getDone())",
+                        "0"),
                 SeededBug.of(
                         "usage keeps the contents of a cleared object",
                         Invariant.USAGE,
-                        "core/UsageBooking.java",
+                        "usage/UsageBooking.java",
                         "close(Tables.CHARGES.key(number, part), 0);",
                         ""),
                 SeededBug.of(
                         "usage of a nested object stays under its former name",
                         Invariant.USAGE,
-                        "core/UsageGroups.java",
+                        "usage/UsageGroups.java",
                         "names.accept(own.row().getName(), usage(own.row()).negated());",
                         ""));
     }

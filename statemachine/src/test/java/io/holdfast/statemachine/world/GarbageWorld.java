@@ -13,6 +13,7 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.TestValues;
 import io.holdfast.statemachine.dict.DictDsl;
+import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.rows.DictRow;
 import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayDeque;
@@ -187,7 +188,7 @@ public final class GarbageWorld {
     /** Checks that all reachable dicts are unchanged. */
     private void check() {
         for (long object : reached()) {
-            DictRow row = script.view().get(Tables.DICTS, Tables.DICTS.key(object));
+            DictRow row = script.view().get(DictTables.DICTS, DictTables.DICTS.key(object));
             unless(
                     row != null && row.getSize() == dicts.get(object).size(),
                     Invariant.GARBAGE,

@@ -2,6 +2,9 @@
 package io.holdfast.statemachine.world;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.statemachine.dict.DictTables;
+import io.holdfast.statemachine.list.ListTables;
+import io.holdfast.statemachine.queue.QueueTables;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
@@ -50,7 +53,7 @@ final class ProgressSnapshot {
      */
     @Nullable
     Long copied(long list) {
-        var row = get(Tables.LISTS, list);
+        var row = get(ListTables.LISTS, list);
         return row != null && row.hasWork() ? row.getWork().getSize() : null;
     }
 
@@ -84,7 +87,7 @@ final class ProgressSnapshot {
     }
 
     boolean isDelivered(long contents, long session, long order) {
-        return get(Tables.QUEUE_DELIVERIES, contents, session, order) != null;
+        return get(QueueTables.QUEUE_DELIVERIES, contents, session, order) != null;
     }
 
     /** Returns whether the outcome of the command is stored. */
@@ -94,9 +97,9 @@ final class ProgressSnapshot {
 
     /** Returns whether a row of DICT_ORDER or QUEUE_DELAYED exists. */
     boolean remains(Key row) {
-        return row.startsWith(Tables.DICT_ORDER.key())
-                ? get(Tables.DICT_ORDER, row) != null
-                : get(Tables.QUEUE_DELAYED, row) != null;
+        return row.startsWith(DictTables.DICT_ORDER.key())
+                ? get(DictTables.DICT_ORDER, row) != null
+                : get(QueueTables.QUEUE_DELAYED, row) != null;
     }
 
     boolean isEnding(long session) {
@@ -117,7 +120,7 @@ final class ProgressSnapshot {
     /** Returns the number of entries of the dict; null if it is deleted. */
     @Nullable
     Long dictSize(long object) {
-        var row = get(Tables.DICTS, object);
+        var row = get(DictTables.DICTS, object);
         return row == null ? null : row.getSize();
     }
 }

@@ -10,14 +10,20 @@ import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Returnable;
 import io.holdfast.protocol.v1.Value;
-import io.holdfast.statemachine.core.ParkedValues;
+import io.holdfast.statemachine.array.ArrayTables;
 import io.holdfast.statemachine.core.Replies;
+import io.holdfast.statemachine.dict.DictTables;
+import io.holdfast.statemachine.list.ListTables;
+import io.holdfast.statemachine.namespace.NamespaceTables;
+import io.holdfast.statemachine.queue.QueueTables;
+import io.holdfast.statemachine.ratelimiter.RateLimiterMachine;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.rows.UsageGroupRow;
 import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.ParkedValues;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
@@ -146,52 +152,57 @@ public final class UsageRecount {
         return switch (object.getKind()) {
             case KIND_DICT, KIND_SET ->
                 sum(
-                        Tables.DICT_ENTRIES,
-                        head(object.getKind() == Kind.KIND_SET ? Tables.SETS : Tables.DICTS, id)
+                        DictTables.DICT_ENTRIES,
+                        head(object.getKind() == Kind.KIND_SET ? DictTables.SETS : DictTables.DICTS, id)
                                 .getContents(),
                         entry -> entry.row().getOriginalBytes()
                                 + entry.key().lengthAfter(1)
                                 + element(entry.row().getValue()));
             case KIND_NAMESPACE ->
                 sum(
-                        Tables.NAMESPACE_ATTRIBUTES,
-                        head(Tables.NAMESPACES, id).getContents(),
+                        NamespaceTables.NAMESPACE_ATTRIBUTES,
+                        head(NamespaceTables.NAMESPACES, id).getContents(),
                         entry ->
                                 entry.key().lengthAfter(1) + element(entry.row().getValue()));
             case KIND_QUEUE -> items(head(Tables.QUEUES, id));
             case KIND_LIST ->
                 sum(
-                        Tables.LIST_NODES,
-                        head(Tables.LISTS, id).getContents(),
+                        ListTables.LIST_NODES,
+                        head(ListTables.LISTS, id).getContents(),
                         node -> node.row().getElementsList().stream()
                                 .mapToLong(element -> 32L + element.getSerializedSize())
                                 .sum());
             case KIND_ARRAY ->
-                8 * Math.min(head(Tables.ARRAYS, id).getLength(), 1_024)
+                8 * Math.min(head(ArrayTables.ARRAYS, id).getLength(), 1_024)
                         + sum(
-                                Tables.ARRAY_CHUNKS,
+                                ArrayTables.ARRAY_CHUNKS,
                                 id,
                                 chunk -> chunk.key().number(1) == 0
                                         ? 0
                                         : 8L * chunk.row().getCellsCount());
             case KIND_ELECTION -> 4_096;
             case KIND_RATE_LIMITER ->
-                sum(Tables.BUCKETS, id, bucket -> 64L + 2L * bucket.key().lengthAfter(1));
-            default -> 0;
+                sum(
+                        RateLimiterMachine.BUCKETS,
+                        id,
+                        bucket -> 64L + 2L * bucket.key().lengthAfter(1));
+            case KIND_LOCK, KIND_RLOCK, KIND_LOCK_TABLE, KIND_READ_WRITE_LOCK, KIND_CONDITION -> 0;
+            case KIND_SEMAPHORE, KIND_BARRIER, KIND_EVENT, KIND_LATCH, KIND_VALUE -> 0;
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> throw new AssertionError(object);
         };
     }
 
     private long items(QueueRow queue) {
         return sum(
-                        Tables.QUEUE_DELAYED,
+                        QueueTables.QUEUE_DELAYED,
                         queue.getContents(),
                         item -> element(item.row().getValue()))
                 + sum(
-                        Tables.QUEUE_ITEMS,
+                        QueueTables.QUEUE_ITEMS,
                         queue.getContents(),
                         item -> element(item.row().getValue()))
                 + sum(
-                        Tables.QUEUE_DELIVERIES,
+                        QueueTables.QUEUE_DELIVERIES,
                         queue.getDeliveries(),
                         item -> element(item.row().getValue()));
     }

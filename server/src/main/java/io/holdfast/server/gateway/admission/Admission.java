@@ -10,7 +10,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.gateway.log.VersionGate;
-import io.holdfast.statemachine.core.UsageLedger;
+import io.holdfast.statemachine.usage.UsageLedger;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.statemachine.semaphore.SemaphoreMachine;
 import io.holdfast.statemachine.store.Tables;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +86,7 @@ class LostOutcomesTest {
                     .isEqualTo(items);
             assertThat(leader.kernel
                             .view()
-                            .require(Tables.SEMAPHORES, Tables.SEMAPHORES.key(semaphore))
+                            .require(SemaphoreMachine.SEMAPHORES, SemaphoreMachine.SEMAPHORES.key(semaphore))
                             .getAvailable())
                     .isEqualTo(permits);
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine.core;
+package io.holdfast.statemachine.store;
 
 import io.holdfast.protocol.v1.ListCommand;
 import io.holdfast.protocol.v1.Value;
@@ -12,9 +12,11 @@ public final class ParkedValues {
 
     /** Returns the values of a parked command. */
     public static List<Value> of(WaiterRow waiter) {
-        return waiter.hasList()
-                ? of(waiter.getList())
-                : waiter.getQueue().getPut().getValuesList();
+        return switch (waiter.getDetailsCase()) {
+            case LIST -> of(waiter.getList());
+            case QUEUE -> waiter.getQueue().getPut().getValuesList();
+            case PERMITS, CONDITION, BARRIER, CANDIDATE, AWAITS_END, DETAILS_NOT_SET -> List.of();
+        };
     }
 
     /** Returns the values that a command to a list stores. */

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine.core;
+package io.holdfast.statemachine.usage;
 
 import com.google.protobuf.MessageLite;
-import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
@@ -21,33 +20,30 @@ import java.util.stream.Stream;
  * changes of rows that are still ahead. The last step assigns the anonymous objects to their containers.
  */
 final class UsageCount {
-    private static final List<Table<?>> STEPS = Stream.concat(
-                    UsageRules.TABLES.stream(), Stream.<Table<?>>of(Tables.USAGE_GROUPS))
-            .toList();
     /** Maximum number of rows that are read at once. */
     private static final int CHUNK_ROWS = 128;
     /** Units of work of the most expensive row, that of an object. */
     private static final int ROW_WORK = 20;
 
-    private final EntryContext context;
+    private final UsageLedger.Entry entry;
+    private final Rows rows;
     private final Quotas quotas;
+    private final List<Table<?>> steps;
 
-    UsageCount(EntryContext context, Quotas quotas) {
-        this.context = context;
+    UsageCount(UsageLedger.Entry entry, Quotas quotas, List<Table<?>> tables) {
+        this.entry = entry;
+        this.rows = entry.rows();
         this.quotas = quotas;
-    }
-
-    /** Returns whether the count of all rows of a state has begun and not ended. */
-    static boolean isRunning(MetaRow meta) {
-        return !meta.getCountFrom().isEmpty();
+        this.steps =
+                Stream.concat(tables.stream(), Stream.of(Tables.USAGE_GROUPS)).toList();
     }
 
     private boolean isRunning() {
-        return !context.meta().getCountFrom().isEmpty();
+        return !entry.meta().getCountFrom().isEmpty();
     }
 
     void begin() {
-        moveTo(STEPS.get(0).key());
+        moveTo(steps.get(0).key());
     }
 
     /** Returns the changes of the rows that the count has passed. */
@@ -58,27 +54,21 @@ final class UsageCount {
         Key place = place();
         int step = stepOf(place);
         return changes.stream()
-                .filter(change -> change.table() == STEPS.get(step)
+                .filter(change -> change.table() == steps.get(step)
                         ? change.key().compareTo(place) < 0
-                        : STEPS.indexOf(change.table()) < step)
+                        : steps.indexOf(change.table()) < step)
                 .toList();
     }
 
-    /** Returns whether this entry has a share. During a migration, the work of a read may differ between replicas. */
-    boolean isDue() {
-        return !context.isMigrating() && (isRunning() || quotas.isCounting());
-    }
-
     /** Does this entry's share, and returns its work, which the rows have not counted. */
-    long resume() {
-        Rows rows = context.rows();
+    long resume(long units) {
         long before = rows.work();
-        long left = Math.max(1, context.budget().migration());
+        long left = Math.max(1, units);
         long done = 0;
         while (done < left && (isRunning() || quotas.isCounting())) {
             int limit = (int) Math.max(1, Math.min(CHUNK_ROWS, (left - done) / ROW_WORK));
             if (isRunning()) {
-                count(STEPS.get(stepOf(place())), limit);
+                count(steps.get(stepOf(place())), limit);
             } else {
                 quotas.countNames(limit);
             }
@@ -89,26 +79,25 @@ final class UsageCount {
     }
 
     private <R extends MessageLite> void count(Table<R> table, int limit) {
-        Rows rows = context.rows();
         long before = rows.work();
         List<View.Row<R>> found = rows.some(table, place(), table.key().afterPrefix(), limit);
         if (found.isEmpty()) {
             rows.forgetWorkSince(before); // so a new cluster has counted everything with its first entry
-            int next = STEPS.indexOf(table) + 1;
-            if (next < STEPS.size()) {
-                moveTo(STEPS.get(next).key());
+            int next = steps.indexOf(table) + 1;
+            if (next < steps.size()) {
+                moveTo(steps.get(next).key());
             } else {
-                context.meta().clearCountFrom();
+                entry.meta().clearCountFrom();
             }
             return;
         }
         moveTo(found.get(found.size() - 1).key().next());
         rows.spend(found.size());
-        context.attempt("count the usage of " + table, () -> book(table, found));
+        entry.attempt("count the usage of " + table, () -> book(table, found));
     }
 
     private <R extends MessageLite> void book(Table<R> table, List<View.Row<R>> found) {
-        UsageBooking booking = new UsageBooking(context.rows());
+        UsageBooking booking = new UsageBooking(rows);
         if (table == Tables.USAGE_GROUPS) {
             found.forEach(row -> storeInContainers(booking, row.key().number(0)));
         } else {
@@ -122,25 +111,25 @@ final class UsageCount {
     }
 
     private void storeInContainers(UsageBooking booking, long object) {
-        ObjectRow row = context.rows().get(Tables.OBJECTS, Tables.OBJECTS.key(object));
+        ObjectRow row = rows.get(Tables.OBJECTS, Tables.OBJECTS.key(object));
         if (row != null) {
             row.getContainersList().forEach(container -> booking.store(object, container));
         }
     }
 
-    private static int stepOf(Key place) {
+    private int stepOf(Key place) {
         int step = 0;
-        while (!place.startsWith(STEPS.get(step).key())) {
+        while (!place.startsWith(steps.get(step).key())) {
             step++;
         }
         return step;
     }
 
     private Key place() {
-        return Key.of(context.meta().getCountFrom());
+        return Key.of(entry.meta().getCountFrom());
     }
 
     private void moveTo(Key key) {
-        context.meta().setCountFrom(key.toByteString());
+        entry.meta().setCountFrom(key.toByteString());
     }
 }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine.core;
+package io.holdfast.statemachine.usage;
 
 import com.google.protobuf.MessageLite;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.rows.ChargeRow;
 import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.RowUsage;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Rows.Replacement;
 import io.holdfast.statemachine.store.Tables;
@@ -67,8 +68,8 @@ final class UsageBooking {
 
     /** Notes that a container has stored a reference to an anonymous object. */
     void store(long object, long container) {
-        ChargeRow own = rows.get(Tables.CHARGES, Tables.CHARGES.key(object, UsageRules.OWN));
-        ChargeRow target = rows.get(Tables.CHARGES, Tables.CHARGES.key(container, UsageRules.OWN));
+        ChargeRow own = rows.get(Tables.CHARGES, Tables.CHARGES.key(object, RowUsage.OWN));
+        ChargeRow target = rows.get(Tables.CHARGES, Tables.CHARGES.key(container, RowUsage.OWN));
         if (own != null && target != null) {
             groups.store(own.getGroup(), target);
         }
@@ -82,16 +83,17 @@ final class UsageBooking {
         if (name.isEmpty()) {
             groups.create(object, creator.get());
         }
-        rows.insertUnread(Tables.CHARGES, Tables.CHARGES.key(object, UsageRules.OWN), charge);
+        rows.insertUnread(Tables.CHARGES, Tables.CHARGES.key(object, RowUsage.OWN), charge);
         add(charge, new Usage(0, 1));
     }
 
     private void openParts(Replacement change) {
-        for (int part = UsageRules.CONTENTS; part <= UsageRules.DELIVERIES; part++) {
-            long number = UsageRules.numberOf(change.after(), part);
-            if (number != 0 && number != UsageRules.numberOf(change.before(), part)) {
+        RowUsage<MessageLite> usage = change.table().usage();
+        for (int part = RowUsage.CONTENTS; part <= usage.parts().size(); part++) {
+            long number = usage.numberOf(change.after(), part);
+            if (number != 0 && number != usage.numberOf(change.before(), part)) {
                 ChargeRow own =
-                        rows.get(Tables.CHARGES, Tables.CHARGES.key(change.key().number(0), UsageRules.OWN));
+                        rows.get(Tables.CHARGES, Tables.CHARGES.key(change.key().number(0), RowUsage.OWN));
                 if (own != null) {
                     ChargeRow empty = own.toBuilder().clearBytes().build();
                     rows.upsert(Tables.CHARGES, Tables.CHARGES.key(number, part), empty);
@@ -106,7 +108,7 @@ final class UsageBooking {
             long bytes = growth(change);
             if (bytes != 0) {
                 MessageLite row = change.after() != null ? change.after() : Objects.requireNonNull(change.before());
-                growth.merge(UsageRules.chargeOf(change.table(), change.key(), row), bytes, Long::sum);
+                growth.merge(change.table().usage().charge().apply(change.key(), row), bytes, Long::sum);
             }
         }
         growth.forEach((key, bytes) -> {
@@ -122,30 +124,30 @@ final class UsageBooking {
 
     /** Returns whether a change needs to be booked. Most outcomes, waits and overwrites of equal size do not. */
     static boolean hasEffect(Replacement change) {
-        return change.table() == Tables.OBJECTS
-                || growth(change) != 0
-                || replacesPart(change, UsageRules.CONTENTS)
-                || replacesPart(change, UsageRules.DELIVERIES);
-    }
-
-    private static boolean replacesPart(Replacement change, int part) {
-        return UsageRules.numberOf(change.before(), part) != UsageRules.numberOf(change.after(), part);
+        boolean hasEffect = change.table() == Tables.OBJECTS || growth(change) != 0;
+        RowUsage<MessageLite> usage = change.table().usage();
+        for (int part = RowUsage.CONTENTS; part <= usage.parts().size(); part++) {
+            hasEffect |= usage.numberOf(change.before(), part) != usage.numberOf(change.after(), part);
+        }
+        return hasEffect;
     }
 
     /** Returns the bytes by which a change raises the usage; negative if it lowers it. */
     static long growth(Replacement change) {
-        return UsageRules.bytes(change.key(), change.after()) - UsageRules.bytes(change.key(), change.before());
+        RowUsage<MessageLite> usage = change.table().usage();
+        return usage.bytesOf(change.key(), change.after()) - usage.bytesOf(change.key(), change.before());
     }
 
     private void close(Replacement change) {
-        for (int part = UsageRules.CONTENTS; part <= UsageRules.DELIVERIES; part++) {
-            long number = UsageRules.numberOf(change.before(), part);
-            if (number != 0 && number != UsageRules.numberOf(change.after(), part)) {
+        RowUsage<MessageLite> usage = change.table().usage();
+        for (int part = RowUsage.CONTENTS; part <= usage.parts().size(); part++) {
+            long number = usage.numberOf(change.before(), part);
+            if (number != 0 && number != usage.numberOf(change.after(), part)) {
                 close(Tables.CHARGES.key(number, part), 0);
             }
         }
         if (change.table() == Tables.OBJECTS && change.after() == null) {
-            close(Tables.CHARGES.key(change.key().number(0), UsageRules.OWN), 1);
+            close(Tables.CHARGES.key(change.key().number(0), RowUsage.OWN), 1);
         }
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine.core;
+package io.holdfast.statemachine.usage;
 
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.PrefixQuota;
@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
@@ -27,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  * Usage of names and prefixes, and the quotas of prefixes. The empty prefix and the first segment of each name always
  * have a sum. Any other prefix has one while it has a quota; later entries add the names that it had before.
  */
-final class Quotas {
+public final class Quotas {
     /** Name under which anonymous objects count that have neither a container nor a user with a prefix. */
     static final String ANONYMOUS = "~";
 
-    private final EntryContext context;
+    private static final String MALFORMED = "The command is malformed: ";
+
+    private final Rows rows;
 
     /** Copy of QUOTAS, so that a command finds the quotas of a name without a read. */
     private final NavigableMap<String, PrefixQuota> quotas = new TreeMap<>();
@@ -40,20 +43,20 @@ final class Quotas {
 
     private volatile boolean counting;
 
-    Quotas(EntryContext context) {
-        this.context = context;
+    Quotas(Rows rows) {
+        this.rows = rows;
     }
 
     /** Continues from the state in the store. */
-    void load() {
-        for (View.Row<PrefixQuota> row : context.rows().scan(Tables.QUOTAS, Tables.QUOTAS.key(), Limits.QUOTAS)) {
+    public void load() {
+        for (View.Row<PrefixQuota> row : rows.scan(Tables.QUOTAS, Tables.QUOTAS.key(), Limits.QUOTAS)) {
             String prefix = row.row().getPrefix();
             quotas.put(prefix, row.row());
             setCounting(prefix, !sum(prefix).getCountFrom().isEmpty());
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return quotas.isEmpty();
     }
 
@@ -93,7 +96,7 @@ final class Quotas {
 
     private void add(Table<UsageRow> table, String name, Usage change) {
         Key key = table.key(name);
-        UsageRow row = Objects.requireNonNullElse(context.rows().get(table, key), UsageRow.getDefaultInstance());
+        UsageRow row = Objects.requireNonNullElse(rows.get(table, key), UsageRow.getDefaultInstance());
         write(
                 table,
                 key,
@@ -105,16 +108,15 @@ final class Quotas {
     /** Writes a row, or removes it if it is empty. */
     private void write(Table<UsageRow> table, Key key, UsageRow.Builder row) {
         if (row.getBytes() == 0 && row.getObjects() == 0 && row.getCountFrom().isEmpty()) {
-            context.rows().deleteUnread(table, key);
+            rows.deleteUnread(table, key);
         } else {
-            context.rows().upsert(table, key, row.build());
+            rows.upsert(table, key, row.build());
         }
     }
 
     private UsageRow sum(String prefix) {
         return Objects.requireNonNullElse(
-                context.rows().get(Tables.PREFIX_USAGE, Tables.PREFIX_USAGE.key(prefix)),
-                UsageRow.getDefaultInstance());
+                rows.get(Tables.PREFIX_USAGE, Tables.PREFIX_USAGE.key(prefix)), UsageRow.getDefaultInstance());
     }
 
     /** Returns the prefixes whose sums contain the name. */
@@ -158,7 +160,8 @@ final class Quotas {
         return found;
     }
 
-    static String commonPrefix(String one, String other) {
+    /** Returns the longest text with which both begin. */
+    public static String commonPrefix(String one, String other) {
         int length = 0;
         while (length < Math.min(one.length(), other.length()) && one.charAt(length) == other.charAt(length)) {
             length++;
@@ -171,7 +174,7 @@ final class Quotas {
         String prefix = uncounted.first();
         UsageRow.Builder sum = sum(prefix).toBuilder();
         Key end = Tables.NAME_USAGE.key(prefix).afterPrefix();
-        List<View.Row<UsageRow>> names = context.rows().scan(Tables.NAME_USAGE, Key.of(sum.getCountFrom()), end, limit);
+        List<View.Row<UsageRow>> names = rows.scan(Tables.NAME_USAGE, Key.of(sum.getCountFrom()), end, limit);
         for (View.Row<UsageRow> name : names) {
             sum.setBytes(sum.getBytes() + name.row().getBytes())
                     .setObjects(sum.getObjects() + name.row().getObjects())
@@ -185,11 +188,12 @@ final class Quotas {
     // Refusals.
 
     /** Returns why changes of prefixes, which their sums contain already, must be undone; null if they may stay. */
-    CommandOutcome.@Nullable Refused refusalAfter(Map<String, Usage> prefixes) {
-        CommandOutcome.Refused innermost = null;
+    @Nullable
+    Refusal refusalAfter(Map<String, Usage> prefixes) {
+        Refusal innermost = null;
         for (Map.Entry<String, Usage> change : prefixes.entrySet()) {
             PrefixQuota quota = quotas.get(change.getKey());
-            CommandOutcome.Refused refusal = quota == null
+            Refusal refusal = quota == null
                     ? null
                     : refusal(quota, used(quota).plus(change.getValue().negated()), change.getValue());
             innermost = refusal != null ? refusal : innermost;
@@ -198,7 +202,8 @@ final class Quotas {
     }
 
     /** Returns why a name may not grow by these bytes; null if it may. */
-    CommandOutcome.@Nullable Refused refusalBefore(String name, long bytes) {
+    @Nullable
+    Refusal refusalBefore(String name, long bytes) {
         return quotasOf(name).stream()
                 .map(quota -> refusal(quota, used(quota), new Usage(bytes, 0)))
                 .filter(Objects::nonNull)
@@ -218,7 +223,7 @@ final class Quotas {
         return new Usage(sum.getBytes(), sum.getObjects());
     }
 
-    private static CommandOutcome.@Nullable Refused refusal(PrefixQuota quota, Usage used, Usage growth) {
+    private static @Nullable Refusal refusal(PrefixQuota quota, Usage used, Usage growth) {
         Usage after = used.plus(growth);
         if (quota.hasObjects() && growth.objects() > 0 && after.objects() > quota.getObjects()) {
             return refusal(quota, quota.getObjects() + " objects", used.objects(), growth.objects());
@@ -228,44 +233,57 @@ final class Quotas {
                 : null;
     }
 
-    private static CommandOutcome.Refused refusal(PrefixQuota quota, String limit, long used, long growth) {
-        return new CommandOutcome.Refused(Refusal.newBuilder()
-                .setCode(RefusalCode.RESOURCE_EXHAUSTED)
-                .setBound("quota")
-                .setDetail("The prefix '" + quota.getPrefix() + "' has a quota of " + limit + " and uses " + used
+    private static Refusal refusal(PrefixQuota quota, String limit, long used, long growth) {
+        return exhausted(
+                "quota",
+                "The prefix '" + quota.getPrefix() + "' has a quota of " + limit + " and uses " + used
                         + "; the command needs " + growth + " more. Nothing was changed. Delete data, or ask an"
-                        + " administrator to raise the quota with 'holdfast quota set'.")
-                .build());
+                        + " administrator to raise the quota with 'holdfast quota set'.");
+    }
+
+    static Refusal exhausted(String limit, String detail) {
+        return Refusal.newBuilder()
+                .setCode(RefusalCode.RESOURCE_EXHAUSTED)
+                .setBound(limit)
+                .setDetail(detail)
+                .build();
+    }
+
+    private static Refusal invalid(String detail) {
+        return Refusal.newBuilder()
+                .setCode(RefusalCode.INVALID_ARGUMENT)
+                .setDetail(detail)
+                .build();
     }
 
     // Changes. They update the copies in memory last, because a rollback of the rows does not restore these.
 
-    /** Applies a change of a user, or refuses it. */
-    CommandOutcome change(Policy policy, long user, QuotaChange change) {
+    /** Applies a change of a user. Returns its refusal; null if it took effect. */
+    public @Nullable Refusal change(Policy policy, long user, QuotaChange change) {
         if (!policy.isAdmin(user)) {
-            return new CommandOutcome.Refused(policy.denial(user, Right.RIGHT_ADMIN, "the cluster"));
+            return policy.denial(user, Right.RIGHT_ADMIN, "the cluster");
         }
         return switch (change.getChangeCase()) {
             case SET -> set(change.getSet());
             case REMOVE -> remove(change.getRemove());
-            case CHANGE_NOT_SET -> CommandOutcome.malformed("it neither sets nor removes a quota");
+            case CHANGE_NOT_SET -> invalid(MALFORMED + "it neither sets nor removes a quota.");
         };
     }
 
-    private CommandOutcome set(PrefixQuota quota) {
+    private @Nullable Refusal set(PrefixQuota quota) {
         String prefix = quota.getPrefix();
         if (quota.getPrefixBytes().size() > Limits.NAME_BYTES) {
-            return CommandOutcome.malformed("the prefix has more than " + Limits.NAME_BYTES + " bytes");
+            return invalid(MALFORMED + "the prefix has more than " + Limits.NAME_BYTES + " bytes.");
         }
         if (quota.getBytes() < 0 || quota.getObjects() < 0) {
-            return CommandOutcome.malformed("a limit must be 0 to " + Long.MAX_VALUE);
+            return invalid(MALFORMED + "a limit must be 0 to " + Long.MAX_VALUE + ".");
         }
         boolean isNew = !quotas.containsKey(prefix);
         if (isNew && quotas.size() >= Limits.QUOTAS) {
-            return CommandOutcome.exhausted(
+            return exhausted(
                     "quotas", "The cluster has " + quotas.size() + " quotas, which is the limit. Remove one first.");
         }
-        context.rows().upsert(Tables.QUOTAS, Tables.QUOTAS.key(prefix), quota);
+        rows.upsert(Tables.QUOTAS, Tables.QUOTAS.key(prefix), quota);
         if (isNew && !isAlwaysSummed(prefix)) {
             write(
                     Tables.PREFIX_USAGE,
@@ -275,21 +293,20 @@ final class Quotas {
             setCounting(prefix, true);
         }
         quotas.put(prefix, quota);
-        return CommandOutcome.acknowledged();
+        return null;
     }
 
-    private CommandOutcome remove(String prefix) {
+    private @Nullable Refusal remove(String prefix) {
         if (!quotas.containsKey(prefix)) {
-            return CommandOutcome.refused(
-                    RefusalCode.INVALID_ARGUMENT, "The prefix has no quota. 'holdfast usage' shows all quotas.");
+            return invalid("The prefix has no quota. 'holdfast usage' shows all quotas.");
         }
-        context.rows().delete(Tables.QUOTAS, Tables.QUOTAS.key(prefix));
+        rows.delete(Tables.QUOTAS, Tables.QUOTAS.key(prefix));
         if (!isAlwaysSummed(prefix)) {
-            context.rows().deleteUnread(Tables.PREFIX_USAGE, Tables.PREFIX_USAGE.key(prefix));
+            rows.deleteUnread(Tables.PREFIX_USAGE, Tables.PREFIX_USAGE.key(prefix));
         }
         setCounting(prefix, false);
         quotas.remove(prefix);
-        return CommandOutcome.acknowledged();
+        return null;
     }
 
     private static boolean isAlwaysSummed(String prefix) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine.core;
+package io.holdfast.statemachine.usage;
 
 import io.holdfast.statemachine.rows.ChargeRow;
 import io.holdfast.statemachine.rows.UsageGroupRow;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine.core;
+package io.holdfast.statemachine.usage;
 
 /** Amount of usage, or a change of it. */
 record Usage(long bytes, long objects) {
