@@ -81,8 +81,6 @@ import org.jspecify.annotations.Nullable;
  * HoldfastClient#drop} for its lifetime.
  */
 public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjects {
-    // The file is long because it is the one list of all kinds, and each has several short overloads.
-
     // This file is long because it is the only list of the kinds, with every way to obtain an object. Each method
     // only delegates.
     ObjectFactory() {}
@@ -261,6 +259,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
         return election(name, codec(values), ElectionOptions.DEFAULT);
     }
 
+    /** Opens an election for values of this type. */
+    public <V> SharedElection<V> election(String name, Class<V> values, ElectionOptions options) {
+        return election(name, codec(values), options);
+    }
+
+    /** Opens an election with default options, whose values are converted with this codec. */
+    public <V> SharedElection<V> election(String name, Codec<V> values) {
+        return election(name, values, ElectionOptions.DEFAULT);
+    }
+
     /** Opens an election whose values are converted with this codec. */
     public <V> SharedElection<V> election(String name, Codec<V> values, ElectionOptions options) {
         return RemoteElection.open(named(name), options, values);
@@ -347,6 +355,11 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
     /** Opens a queue for items of this type. */
     public <E> SharedQueue<E> queue(String name, Class<E> items, QueueOptions options) {
         return queue(name, codec(items), options);
+    }
+
+    /** Opens an unbounded queue whose items are converted with this codec. */
+    public <E> SharedQueue<E> queue(String name, Codec<E> items) {
+        return queue(name, items, QueueOptions.DEFAULT);
     }
 
     /** Opens a queue whose items are converted with this codec. */
@@ -489,6 +502,21 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
         return newElection(codec(String.class), ElectionOptions.DEFAULT);
     }
 
+    /** Creates an election with default options, for values of this type. */
+    public <V> SharedElection<V> newElection(Class<V> values) {
+        return newElection(codec(values));
+    }
+
+    /** Creates an election for values of this type. */
+    public <V> SharedElection<V> newElection(Class<V> values, ElectionOptions options) {
+        return newElection(codec(values), options);
+    }
+
+    /** Creates an election with default options, whose values are converted with this codec. */
+    public <V> SharedElection<V> newElection(Codec<V> values) {
+        return newElection(values, ElectionOptions.DEFAULT);
+    }
+
     /** Creates an election whose values are converted with this codec. */
     public <V> SharedElection<V> newElection(Codec<V> values, ElectionOptions options) {
         return RemoteElection.open(anonymous(), options, values);
@@ -562,6 +590,16 @@ public abstract sealed class ObjectFactory permits HoldfastClient, ExpiringObjec
     /** Creates an unbounded queue for items of this type. */
     public <E> SharedQueue<E> newQueue(Class<E> items) {
         return newQueue(codec(items), QueueOptions.DEFAULT);
+    }
+
+    /** Creates a queue for items of this type. */
+    public <E> SharedQueue<E> newQueue(Class<E> items, QueueOptions options) {
+        return newQueue(codec(items), options);
+    }
+
+    /** Creates an unbounded queue whose items are converted with this codec. */
+    public <E> SharedQueue<E> newQueue(Codec<E> items) {
+        return newQueue(items, QueueOptions.DEFAULT);
     }
 
     /** Creates a queue whose items are converted with this codec. */

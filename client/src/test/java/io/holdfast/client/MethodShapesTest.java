@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,6 +79,21 @@ class MethodShapesTest {
                         .anySatisfy(method ->
                                 assertThat(result.getTypeName()).isEqualTo(boxed(method.getGenericReturnType())));
             }
+        }
+    }
+
+    @Test
+    void factoryMethod_takesAClassOrACodec_withOrWithoutOptions() {
+        List<String> all = Arrays.stream(ObjectFactory.class.getMethods())
+                .filter(method -> SharedObject.class.isAssignableFrom(method.getReturnType()))
+                .map(method -> method.getName()
+                        + Arrays.stream(method.getParameterTypes())
+                                .map(Class::getSimpleName)
+                                .toList())
+                .toList();
+        for (String each : all) {
+            assertThat(all).contains(each.replace("Class", "Codec"), each.replace("Codec", "Class"));
+            assertThat(all).contains(each.replaceFirst("(, )?\\w+Options", ""));
         }
     }
 

@@ -54,6 +54,11 @@ public interface SharedEvent extends SharedObject, Guardable<SharedEvent> {
      */
     StaleAnswer<Boolean> isSetStale();
 
+    /** Returns a view of this event for stale reads. Does not block. */
+    default StaleEvent stale() {
+        return this::isSetStale;
+    }
+
     /**
      * Waits until the flag is set.
      *

@@ -67,6 +67,11 @@ public interface SharedLatch extends SharedObject, Guardable<SharedLatch> {
      */
     StaleAnswer<Long> getCountStale();
 
+    /** Returns a view of this latch for stale reads. Does not block. */
+    default StaleLatch stale() {
+        return this::getCountStale;
+    }
+
     /**
      * Waits until the count is zero.
      *

@@ -49,6 +49,11 @@ public interface SharedSet<E extends @Nullable Object> extends Set<E>, SharedObj
     /** Returns the number of elements, without blocking. */
     CompletableFuture<Long> sizeAsLongAsync();
 
+    /** Returns a view of this set for stale reads. Does not block. */
+    default StaleSet<E> stale() {
+        throw new UnsupportedOperationException("This set does not support stale reads.");
+    }
+
     /** Removes all elements, without blocking. */
     CompletableFuture<@Nullable Void> clearAsync();
 

@@ -44,6 +44,11 @@ public interface SharedValue<T> extends SharedObject, Guardable<SharedValue<T>> 
      */
     StaleAnswer<T> getStale();
 
+    /** Returns a view of this value for stale reads. Does not block. */
+    default StaleValue<T> stale() {
+        return this::getStale;
+    }
+
     /**
      * Returns the changes of this value, for a watch. Each write is a change of the type {@code SET}, without a key.
      * The watch ends when the name is deleted. Does not block.

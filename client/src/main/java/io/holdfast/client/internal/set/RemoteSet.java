@@ -20,6 +20,7 @@ import io.holdfast.client.object.Guard;
 import io.holdfast.client.set.SetInfo;
 import io.holdfast.client.set.SetSteps;
 import io.holdfast.client.set.SharedSet;
+import io.holdfast.client.set.StaleSet;
 import io.holdfast.client.watch.Baseline;
 import io.holdfast.client.watch.Changes;
 import io.holdfast.protocol.Batch;
@@ -89,6 +90,11 @@ public final class RemoteSet<E extends @Nullable Object> extends AbstractSet<E> 
     @Override
     public SharedSet<E> guardedBy(Guard guard) {
         return new RemoteSet<>(object, codec, executor.guarded(guard));
+    }
+
+    @Override
+    public StaleSet<E> stale() {
+        return new RemoteStaleSet<>(requests);
     }
 
     @Override

@@ -154,7 +154,7 @@ class SharedLatchTest {
         CompletableFuture.allOf(down, waiting).get();
         assertThat(latch.getCountAsync().get()).isEqualTo(3);
         assertThat(latch.awaitAsync(Duration.ZERO).get()).isFalse();
-        Await.until(() -> latch.getCountStale().value() == 3);
+        Await.until(() -> latch.stale().getCount().value() == 3);
     }
 
     @Test

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.object.StaleAnswer;
+import io.holdfast.client.set.SharedSet;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.Await;
 import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,7 +32,7 @@ class StaleReadsTest {
         value.set(1L);
         value.set(2L);
         Await.until(() -> {
-            StaleAnswer<Long> answer = value.getStale();
+            StaleAnswer<Long> answer = value.stale().get();
             requireYoung(answer);
             assertThat(answer.value()).isBetween(0L, 2L);
             return answer.value() == 2;
@@ -42,7 +44,7 @@ class StaleReadsTest {
         SharedEvent event = shared.client().event(shared.name());
         event.set();
         Await.until(() -> {
-            StaleAnswer<Boolean> answer = event.isSetStale();
+            StaleAnswer<Boolean> answer = event.stale().isSet();
             requireYoung(answer);
             return answer.value();
         });
@@ -58,5 +60,14 @@ class StaleReadsTest {
         StaleAnswer<String> nothing = dict.stale().get("x");
         requireYoung(nothing);
         assertThat(nothing.value()).isNull();
+    }
+
+    @Test
+    void set_isReadAtAnyNode() {
+        SharedSet<String> set = shared.client().set(shared.name());
+        set.add("a");
+        Awaitility.await().until(() -> set.stale().contains("a").value());
+        Awaitility.await().until(() -> set.stale().size().value() == 1);
+        assertThat(set.stale().contains("x").value()).isFalse();
     }
 }
