@@ -51,14 +51,14 @@ public final class ElasticThreads implements Executor {
     /** Runs a task. After {@link #close}, it runs in the calling thread. */
     @Override
     public void execute(Runnable task) {
-        long unfinished = submitted.incrementAndGet() - finished.get();
+        submitted.incrementAndGet();
         try {
             pool.execute(() -> run(task));
         } catch (RejectedExecutionException e) {
             run(task);
             return;
         }
-        if (unfinished > USUAL) {
+        if (submitted.get() - finished.get() > USUAL) { // only now, because other tasks may have overtaken this one
             checkSoon();
         }
     }
