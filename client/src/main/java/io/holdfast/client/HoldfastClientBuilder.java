@@ -4,6 +4,7 @@ package io.holdfast.client;
 import io.holdfast.client.codec.StandardCodec;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.WireValues;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.session.SessionOptions;
 import io.holdfast.client.internal.transport.ChannelSecurity;
 import io.holdfast.client.internal.transport.NodeAddress;
@@ -205,10 +206,22 @@ public final class HoldfastClientBuilder {
      * of the client, and the client releases locks and permits that the call has acquired. Two kinds of tasks must not
      * be lost, so the client then runs them itself: calls of listeners, and the completion of futures of queues and
      * deliveries. The client also calls a listener itself if the executor has not begun the call after 250 ms.
+     *
+     * <p>The executor's threads own the locks that listeners and stages of futures acquire, as an event loop needs it.
+     * So two callbacks on one thread both enter a reentrant lock. {@link #callbackPool} prevents that.
      */
     public HoldfastClientBuilder callbackExecutor(Executor executor) {
         this.callbackExecutor = Objects.requireNonNull(executor, "callbackExecutor");
         return this;
+    }
+
+    /**
+     * Sets the executor like {@link #callbackExecutor}, but its threads own no locks. As on the client's own threads,
+     * each callback is a new {@link LockOwner}. Use it for a pool that runs unrelated callbacks.
+     */
+    public HoldfastClientBuilder callbackPool(Executor pool) {
+        Objects.requireNonNull(pool, "callbackPool");
+        return callbackExecutor(task -> pool.execute(() -> Owner.runAsNew(task)));
     }
 
     /**

@@ -64,6 +64,19 @@ class DistributedLockIT {
     }
 
     @Test
+    void renewal_endsWithTheCallback() throws InterruptedException {
+        registry.setRenewalTaskScheduler(new ThreadPoolTaskScheduler());
+        Cluster.CLIENT
+                .transactAsync(attempt -> {
+                    lock.lock(Duration.ofSeconds(1));
+                    return true;
+                })
+                .join();
+
+        awaitExpiry();
+    }
+
+    @Test
     void renewLock_renewsATtlThatTheHoldGotAfterItsAcquire() {
         assertThat(lock.tryLock()).isTrue();
         registry.renewLock("a", Duration.ofHours(5));

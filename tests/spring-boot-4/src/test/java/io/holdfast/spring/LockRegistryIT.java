@@ -48,6 +48,19 @@ class LockRegistryIT {
     }
 
     @Test
+    void callbacksOnOneThread_shareNoHold() {
+        Lock lock = registry.obtain("a");
+        for (int i = 0; i < 20; i++) { // more than the client has threads
+            boolean isFirst = i == 0;
+            CompletableFuture<Boolean> admitted = Cluster.CLIENT.transactAsync(attempt -> {
+                assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
+                return lock.tryLock() && registry.obtain("a").tryLock();
+            });
+            assertThat(admitted.join()).isEqualTo(isFirst);
+        }
+    }
+
+    @Test
     void wrongUse_acquiresNothing() {
         assertThatThrownBy(() -> registry.obtain(7)).hasMessageContaining("must be a String: 7");
         Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.internal.concurrent.Callback;
 import io.holdfast.client.internal.concurrent.Callbacks;
+import io.holdfast.client.internal.concurrent.Owner;
 import io.holdfast.client.internal.concurrent.StackSpace;
 import io.holdfast.client.internal.session.SessionKeeper;
 import java.util.concurrent.CompletableFuture;
@@ -103,14 +104,17 @@ public final class CallbackDispatcher {
      * Runs a function that makes several calls on the callback executor. It occupies a thread until it returns. This is
      * the asynchronous variant of reads with many pages and of compare-and-set loops. Cancelling the future does not
      * stop a function that has begun.
+     *
+     * <p>The function is a new owner of locks, unless the caller's own thread runs it, as in an event loop.
      */
     public <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> function) {
         StackSpace.requireToSend();
         CompletableFuture<T> future = new CallFuture<>();
+        long caller = Owner.currentTag();
         dispatch(
                 () -> {
                     if (!future.isCancelled()) {
-                        complete(future, function);
+                        complete(future, Owner.currentTag() == caller ? function : () -> Owner.callAsNew(function));
                     }
                 },
                 rejection ->

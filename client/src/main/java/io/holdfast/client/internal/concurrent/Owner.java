@@ -84,14 +84,19 @@ public final class Owner {
 
     /** Runs a task in the calling thread, as an owner that holds nothing and ends with the task. */
     public static void runAsNew(Runnable task) {
-        Owner outer = CURRENT.get();
+        boolean unused = callAsNew(() -> {
+            task.run();
+            return true;
+        });
+    }
+
+    /** Calls a function like {@link #runAsNew}. */
+    public static <T extends @Nullable Object> T callAsNew(Supplier<T> function) {
         Owner own = new Owner(TASK_TAGS.incrementAndGet(), null, null);
         try {
-            CURRENT.set(own);
-            task.run();
+            return own.call(function);
         } finally {
             own.hasReturned = true;
-            CURRENT.set(outer);
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.lock;
 
+import io.holdfast.client.internal.concurrent.CallFuture;
 import io.holdfast.client.lock.LockGroup;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedMutex;
@@ -70,8 +71,10 @@ final class RemoteLockGroup implements LockGroup {
                 releases.add(handles.get(i).releaseAsync());
             }
         }
-        return CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new))
-                .<@Nullable Void>thenApply(nothing -> null);
+        CompletableFuture<Boolean> sent = new CallFuture<>(); // the stages of allOf would be one owner of locks
+        sent.complete(true);
+        return sent.<Void, @Nullable Void>thenCombine(
+                CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new)), (done, nothing) -> null);
     }
 
     @Override

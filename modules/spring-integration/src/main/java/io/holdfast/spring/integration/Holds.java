@@ -3,6 +3,7 @@ package io.holdfast.spring.integration;
 
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.LockOwner;
 import io.holdfast.client.errors.CallbackRejectedException;
 import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.ObjectDeletedException;
@@ -45,9 +46,10 @@ final class Holds {
 
     private volatile boolean renews;
 
-    private record Owner(String key, Thread thread) {
+    /** Holder of a key. The thread does not identify it, because callbacks of the client share threads. */
+    private record Owner(String key, long tag) {
         Owner(String key) {
-            this(key, Thread.currentThread());
+            this(key, LockOwner.current().tag());
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.spring.integration;
 
+import io.holdfast.client.LockOwner;
 import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.lock.LockHandle;
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews the lease of a hold until it is stopped, the hold is lost, or the holding thread ends. Thread-safe.
+ * Renews the lease of a hold until it is stopped, the hold is lost, or its owner ends. Thread-safe.
  *
  * <p>It uses the timer of the JDK. A scheduler of Spring may be occupied by the very job that holds the lock, and stops
  * its periodic tasks at a shutdown while that job still runs.
@@ -20,7 +21,7 @@ final class Renewal {
     private static final long LEAST_MILLIS = 10;
 
     private final LockHandle handle;
-    private final Thread holder = Thread.currentThread();
+    private final LockOwner holder = LockOwner.current();
     private @Nullable CompletableFuture<Boolean> next;
 
     /** Lets a renewal that is already due notice a stop. */
@@ -42,7 +43,7 @@ final class Renewal {
     }
 
     private synchronized void renew(long stopsBefore, Duration lease) {
-        if (stops == stopsBefore && holder.isAlive()) {
+        if (stops == stopsBefore && !holder.hasEnded()) {
             keep(lease);
             CompletableFuture<?> unused = handle.extendLeaseAsync(lease).whenComplete((nothing, failure) -> {
                 Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;

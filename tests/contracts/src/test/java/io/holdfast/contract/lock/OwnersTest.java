@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.errors.WouldWaitException;
+import io.holdfast.client.lock.LockGroup;
 import io.holdfast.client.lock.SharedRLock;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.watch.WatchHandle;
@@ -16,9 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +37,13 @@ class OwnersTest {
     private final HoldfastClient client = shared.client();
     private final SharedRLock lock = client.rlock(shared.name());
     private final SharedDict<Object, Object> dict = client.dict(shared.name());
+
+    private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
+
+    @AfterEach
+    void stop() {
+        oneThread.shutdownNow();
+    }
 
     private boolean acquireAsStep() {
         return client.transactAsync(attempt -> {
@@ -136,6 +147,49 @@ class OwnersTest {
             for (int i = 0; i < TASKS; i++) {
                 assertThat(admitted.poll(1, TimeUnit.MINUTES)).isEqualTo(i == 0);
             }
+        }
+    }
+
+    @Test
+    void functionsOnTheProgramsExecutor_shareNoHold() {
+        try (HoldfastClient own = shared.cluster().connect(builder -> builder.callbackExecutor(oneThread))) {
+            SharedRLock same = own.rlock(lock.name());
+
+            assertThat(own.transactAsync(attempt -> same.tryLock()).join()).isTrue();
+            assertThat(own.transactAsync(attempt -> same.tryLock()).join()).isFalse();
+        }
+    }
+
+    @Test
+    void eventLoop_keepsItsHold_inItsStagesAndFunctions() throws Exception {
+        try (HoldfastClient own = shared.cluster().connect(builder -> builder.callbackExecutor(oneThread))) {
+            SharedRLock same = own.rlock(lock.name());
+            CompletableFuture<Integer> holds = CompletableFuture.completedFuture(same)
+                    .thenComposeAsync(
+                            mine -> mine.acquireAsync()
+                                    .thenCompose(held -> own.transactAsync(attempt -> same.getHoldCount()))
+                                    .whenComplete((count, error) -> same.unlock()),
+                            oneThread);
+
+            assertThat(holds).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void stagesOnTheProgramsPool_shareNoHold() throws Exception {
+        try (HoldfastClient own = shared.cluster().connect(builder -> builder.callbackPool(oneThread))) {
+            SharedRLock same = own.rlock(lock.name());
+            LockGroup group = own.lockAll(List.of(own.lock(shared.name())));
+            BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
+            oneThread.execute(
+                    () -> { // so the future is incomplete until it has both stages
+                        CompletableFuture<?> released = group.releaseAsync();
+                        CompletableFuture<?> unused = released.thenRun(() -> admitted.add(same.tryLock()));
+                        unused = released.thenRun(() -> admitted.add(same.tryLock()));
+                    });
+
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> admitted.size() == 2);
+            assertThat(admitted).containsOnlyOnce(true);
         }
     }
 }
