@@ -6,6 +6,7 @@ import static io.holdfast.protocol.v1.Right.RIGHT_READ;
 import static io.holdfast.protocol.v1.Right.RIGHT_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
@@ -18,6 +19,7 @@ import io.holdfast.client.inspect.ObjectEntry;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedCondition;
 import io.holdfast.client.lock.SharedLock;
+import io.holdfast.client.transaction.Attempt;
 import io.holdfast.protocol.v1.AccessChange;
 import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.server.tls.CertificateAuthority;
@@ -34,11 +36,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Java client against a node with TLS and authentication. */
 @Timeout(120)
@@ -135,6 +141,36 @@ class SecureClientTest {
         root.change(AccessChange.newBuilder().setRemoveRole("reader"));
         assertThatThrownBy(() -> outer.stale().size()).isInstanceOf(PermissionDeniedException.class);
         assertThat(hidden.isEmpty()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void refusedRead_repeatsTheAttempt_onlyIfTheRightHasArrived(boolean catches) {
+        String user = "late-" + catches;
+        root.add(user, user, RIGHT_READ);
+        app.dict(user).put("k", 1L);
+        HoldfastClient client = root.connect(user);
+        SharedDict<String, Long> dict = client.dict(user);
+        root.change(AccessChange.newBuilder().setRevoke(Administrator.role(user, user, RIGHT_READ)));
+        Predicate<Attempt> isDenied =
+                attempt -> catchThrowable(() -> attempt.read(dict.step().size())) instanceof PermissionDeniedException;
+        boolean staysDenied =
+                client.transact(1, attempt -> Stream.of(attempt, attempt).allMatch(isDenied));
+
+        long size = client.transact(2, attempt -> {
+            try {
+                return attempt.read(dict.step().size());
+            } catch (PermissionDeniedException e) {
+                root.change(AccessChange.newBuilder().setGrant(Administrator.role(user, user, RIGHT_READ)));
+                if (catches) {
+                    return -attempt.read(dict.step().size());
+                }
+                throw e;
+            }
+        });
+
+        assertThat(staysDenied).isTrue();
+        assertThat(size).isOne();
     }
 
     @Test

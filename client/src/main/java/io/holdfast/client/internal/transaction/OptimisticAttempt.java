@@ -17,8 +17,11 @@ import io.holdfast.client.transaction.Attempt;
 import io.holdfast.client.transaction.Transaction;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Answer;
+import io.holdfast.protocol.v1.Query;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +41,10 @@ public final class OptimisticAttempt implements Attempt {
     private final CommandExecutor executor;
     private final List<Test> unchanged = new ArrayList<>();
     private final List<Step<?>> steps = new ArrayList<>();
+
+    /** Reads that were refused for rights. No condition can express that, so they are sent again. */
+    private final Set<Query> denied = new LinkedHashSet<>();
+
     private int readCount;
     private boolean isOver;
 
@@ -94,7 +101,7 @@ public final class OptimisticAttempt implements Attempt {
 
     private boolean commit() {
         try {
-            return (steps.isEmpty() && readCount <= 1) || commit(unchanged, steps);
+            return (steps.isEmpty() && readCount <= 1) || (areStillDenied() && commit(unchanged, steps));
         } catch (IndexOutOfBoundsException
                 | ObjectDeletedException
                 | PermissionDeniedException
@@ -114,6 +121,21 @@ public final class OptimisticAttempt implements Attempt {
         });
     }
 
+    private boolean areStillDenied() {
+        return denied.stream().allMatch(this::isDenied);
+    }
+
+    private boolean isDenied(Query query) {
+        try {
+            Answer unused = executor.beginQuery(query.toBuilder()).get();
+            return false;
+        } catch (IndexOutOfBoundsException | ObjectDeletedException e) {
+            return false;
+        } catch (PermissionDeniedException e) {
+            return true;
+        }
+    }
+
     /** Returns whether a read is outdated, so that it may have caused the exception. */
     private boolean mayBeInconsistent(Throwable thrown) {
         if (thrown instanceof SessionLostException
@@ -129,7 +151,7 @@ public final class OptimisticAttempt implements Attempt {
                     return true;
                 }
             }
-            return false;
+            return !areStillDenied();
         } catch (IndexOutOfBoundsException | ObjectDeletedException | PermissionDeniedException e) {
             return true; // the cluster has answered this read before
         } catch (RuntimeException e) {
@@ -166,6 +188,9 @@ public final class OptimisticAttempt implements Attempt {
                 if (own.query().hasList()) { // the length of an array never changes
                     unchanged.add(own.isStillOutOfBounds());
                 }
+                throw e;
+            } catch (PermissionDeniedException e) {
+                denied.add(own.query());
                 throw e;
             }
             unchanged.add(own.isUnchanged(answer));
