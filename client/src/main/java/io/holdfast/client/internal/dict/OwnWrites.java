@@ -36,6 +36,12 @@ final class OwnWrites {
         });
     }
 
+    /** Returns whether the executor's client has a cache of the dict. */
+    static boolean isCached(CommandExecutor executor, ObjectRef dict) {
+        return executor.client().state().get(OwnWrites.class) instanceof OwnWrites writes
+                && writes.caches.containsKey(dict.id());
+    }
+
     void add(ObjectRef dict, CacheState<?, ?> state) {
         caches.merge(
                 dict.id(),

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.dict;
 
 import io.holdfast.client.dict.DictSteps;
+import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.transaction.RemoteRead;
 import io.holdfast.client.internal.transaction.RemoteStep;
@@ -52,34 +53,28 @@ record RemoteDictSteps<K, V>(DictRequests requests, EntryCodec<K, V> codec, Bulk
 
     @Override
     public Step<@Nullable V> putIfAbsent(K key, V value) {
-        return RemoteStep.of(
-                codec.executor(),
-                requests.<@Nullable V>putIfAbsent(codec.key(key), codec.value(value), codec::existing));
+        return conditional(requests.<@Nullable V>putIfAbsent(codec.key(key), codec.value(value), codec::existing));
     }
 
     @Override
     public Step<@Nullable V> replace(K key, V value) {
-        return RemoteStep.of(
-                codec.executor(),
-                requests.<@Nullable V>replace(codec.key(key), null, codec.value(value), codec::previous));
+        return conditional(requests.<@Nullable V>replace(codec.key(key), null, codec.value(value), codec::previous));
     }
 
     @Override
     public Step<Boolean> replace(K key, V expected, V value) {
-        return RemoteStep.of(
-                codec.executor(),
+        return conditional(
                 requests.replace(codec.key(key), codec.expected(expected), codec.value(value), DictReply::getDone));
     }
 
     @Override
     public Step<@Nullable V> remove(K key) {
-        return RemoteStep.of(codec.executor(), requests.<@Nullable V>remove(codec.key(key), null, codec::previous));
+        return conditional(requests.<@Nullable V>remove(codec.key(key), null, codec::previous));
     }
 
     @Override
     public Step<Boolean> remove(K key, V expected) {
-        return RemoteStep.of(
-                codec.executor(), requests.remove(codec.key(key), codec.expected(expected), DictReply::getDone));
+        return conditional(requests.remove(codec.key(key), codec.expected(expected), DictReply::getDone));
     }
 
     @Override
@@ -90,6 +85,12 @@ record RemoteDictSteps<K, V>(DictRequests requests, EntryCodec<K, V> codec, Bulk
     @Override
     public Step<@Nullable Void> clear() {
         return RemoteStep.of(codec.executor(), requests.clear());
+    }
+
+    /** Returns a step that may change nothing. Without its result, a cache would wait for a change in an outage. */
+    private <T extends @Nullable Object> Step<T> conditional(TypedCommand<T> command) {
+        return RemoteStep.observed(
+                codec.executor(), command, () -> OwnWrites.isCached(codec.executor(), requests.object()));
     }
 
     private TypedQuery<@Nullable Value> found(K key) {

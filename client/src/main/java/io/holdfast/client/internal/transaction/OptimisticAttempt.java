@@ -40,7 +40,7 @@ public final class OptimisticAttempt implements Attempt {
 
     private final CommandExecutor executor;
     private final List<Test> unchanged = new ArrayList<>();
-    private final List<Step<?>> steps = new ArrayList<>();
+    private final List<RemoteStep<?>> steps = new ArrayList<>();
 
     /** Reads that were refused for rights. No condition can express that, so they are sent again. */
     private final Set<Query> denied = new LinkedHashSet<>();
@@ -101,7 +101,7 @@ public final class OptimisticAttempt implements Attempt {
 
     private boolean commit() {
         try {
-            return (steps.isEmpty() && readCount <= 1) || (areStillDenied() && commit(unchanged, steps));
+            return (steps.isEmpty() && readCount <= 1) || (areStillDenied() && commitSteps());
         } catch (IndexOutOfBoundsException
                 | ObjectDeletedException
                 | PermissionDeniedException
@@ -111,6 +111,25 @@ public final class OptimisticAttempt implements Attempt {
             }
             throw refusal;
         }
+    }
+
+    private boolean commitSteps() {
+        List<RemoteStep<?>> observed =
+                steps.stream().filter(RemoteStep::isObserved).toList();
+        try {
+            return commit(unchanged, stepsWithResults(observed));
+        } catch (IllegalArgumentException e) { // nothing has changed, and the results may have been too large
+            if (observed.isEmpty()) {
+                throw e;
+            }
+            return commit(unchanged, stepsWithResults(List.of()));
+        }
+    }
+
+    private List<Step<?>> stepsWithResults(List<RemoteStep<?>> wanted) {
+        return steps.stream()
+                .<Step<?>>map(step -> wanted.contains(step) ? step : step.withoutResult())
+                .toList();
     }
 
     private boolean commit(List<Test> conditions, List<Step<?>> then) {
@@ -202,7 +221,7 @@ public final class OptimisticAttempt implements Attempt {
     public void then(Step<?>... added) {
         requireRunning();
         for (Step<?> step : added) {
-            steps.add(RemoteStep.require(step, executor.client()).withoutResult());
+            steps.add(RemoteStep.require(step, executor.client()));
         }
     }
 

@@ -10,6 +10,7 @@ import io.holdfast.client.step.Step;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Reply;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +21,33 @@ public sealed class RemoteStep<T extends @Nullable Object> implements Step<T> pe
     private final Supplier<StepRun<T>> runs;
     private final @Nullable Grant grant;
 
+    /** Returns whether the client itself uses the result. */
+    private final BooleanSupplier isObserved;
+
     RemoteStep(ClientContext client, Supplier<StepRun<T>> runs, @Nullable Grant grant) {
+        this(client, runs, grant, () -> false);
+    }
+
+    private RemoteStep(
+            ClientContext client, Supplier<StepRun<T>> runs, @Nullable Grant grant, BooleanSupplier isObserved) {
         this.client = client;
         this.runs = runs;
         this.grant = grant;
+        this.isObserved = isObserved;
     }
 
     /** Returns the step of a command that has no recorder. It gets the guards and the session of the executor. */
     public static <T extends @Nullable Object> Step<T> of(CommandExecutor executor, TypedCommand<T> command) {
+        return observed(executor, command, () -> false);
+    }
+
+    /** Returns a step like {@link #of}. An optimistic transaction requests its result while the condition is true. */
+    public static <T extends @Nullable Object> Step<T> observed(
+            CommandExecutor executor, TypedCommand<T> command, BooleanSupplier isObserved) {
         Command built = command.command().build();
         Function<Reply, T> reader = command.reader();
-        return new RemoteStep<T>(executor.client(), () -> run(executor, built.toBuilder(), reader, null), null);
+        return new RemoteStep<T>(
+                executor.client(), () -> run(executor, built.toBuilder(), reader, null), null, isObserved);
     }
 
     /** Returns the step of a command that acquires something. Each commit gets a new command with a timeout of 0. */
@@ -82,6 +99,10 @@ public sealed class RemoteStep<T extends @Nullable Object> implements Step<T> pe
     @SuppressWarnings("ReferenceEquality") // each client has one
     boolean belongsTo(ClientContext other) {
         return client == other;
+    }
+
+    boolean isObserved() {
+        return isObserved.getAsBoolean();
     }
 
     StepRun<T> begin() {
