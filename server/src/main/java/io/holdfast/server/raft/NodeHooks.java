@@ -28,6 +28,8 @@ record NodeHooks(
         NodeConfig config,
         Optional<PortTls> tls,
         VoteGuard guard,
+        GroupFolder group,
+        SnapshotInstallRecovery installs,
         FollowerTracker followers,
         PeerReports reports,
         ApplyMetrics metrics,
@@ -43,7 +45,7 @@ record NodeHooks(
             Optional<PortTls> tls,
             Path folder,
             GroupFolder group,
-            FollowerTracker followers,
+            ReplicatedState state,
             Stalls stalls,
             ApplyMetrics metrics) {
         Elections elections = new Elections(config.raft().electionMax(), stalls, System::nanoTime);
@@ -51,7 +53,9 @@ record NodeHooks(
                 config,
                 tls,
                 new VoteGuard(folder, group.log()),
-                followers,
+                group,
+                state.snapshots.folder.installs,
+                state.leaderEvent().followers,
                 new PeerReports(),
                 metrics,
                 elections,
@@ -170,6 +174,11 @@ record NodeHooks(
     @Override
     public void followerReported(RaftPeerId follower, long term, long nanos) {
         reports.followerReported(follower, term, nanos);
+    }
+
+    @Override
+    public <T> T receiveChunk(String attempt, CheckedSupplier<T, IOException> server) throws IOException {
+        return installs.receive(group.path(), attempt, server);
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class RaftNode implements AutoCloseable {
                 config.limits().counts().stateHashes());
         ReplicatedState state = new ReplicatedState(live, observers);
         Stalls stalls = new Stalls(metrics.waits(), config.raft().electionMax());
-        NodeHooks hooks = NodeHooks.of(config, tls, folder, group, state.leaderEvent().followers, stalls, metrics);
+        NodeHooks hooks = NodeHooks.of(config, tls, folder, group, state, stalls, metrics);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(member.self())
                 .setGroup(RaftGroup.valueOf(group.id(), member.peers()))

@@ -48,6 +48,8 @@ final class SnapshotFolder implements StateMachineStorage {
      */
     private static final int FIRST_RELEASE_ENTRIES = 64;
 
+    final SnapshotInstallRecovery installs = new SnapshotInstallRecovery();
+
     private @Nullable Path folder;
     private volatile @Nullable FileListSnapshotInfo latest;
     /** Complete snapshot that Ratis has not received yet. */
@@ -88,7 +90,7 @@ final class SnapshotFolder implements StateMachineStorage {
 
     /** Checks a snapshot that Ratis has received and is about to install, and makes it durable. */
     void syncReceived() throws IOException {
-        SnapshotInstallRecovery.syncReceived(folder().resolve("..").normalize());
+        installs.syncReceived(folder().resolve("..").normalize());
     }
 
     /** Makes the new name of an installed snapshot durable. Ratis does not sync the folders that it moves. */

@@ -4,13 +4,10 @@ package io.holdfast.server.raft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +24,11 @@ final class SnapshotInstallRecovery {
     private static final String RECEIVED = "tmp";
     private static final String ATTEMPT = "snapshot-";
 
-    private SnapshotInstallRecovery() {}
+    /** Folder name of the attempt that has sent the last chunk. A deposed leader may have sent it. */
+    private volatile String receiving = "";
+
+    /** Folder name of the attempt that began last. The times of files cannot show it, because the clock may step. */
+    private volatile String latest = "";
 
     /** Repairs the folder of the Raft group. Ratis must not have opened it. */
     static void repair(Path groupFolder) throws IOException {
@@ -47,15 +48,28 @@ final class SnapshotInstallRecovery {
         FileTrees.delete(groupFolder.resolve(RECEIVED));
     }
 
+    /** Lets Ratis write a chunk of the attempt with this id. Calls must not overlap. */
+    <T> T receive(Path groupFolder, String id, CheckedSupplier<T, IOException> write) throws IOException {
+        receiving = ATTEMPT + id;
+        Path attempt = groupFolder.resolve(RECEIVED).resolve(receiving);
+        boolean isNew = !Files.exists(attempt);
+        try {
+            return write.get();
+        } finally {
+            if (isNew && Files.exists(attempt)) {
+                latest = receiving;
+            }
+        }
+    }
+
     /**
      * Deletes the folders of attempts to install a snapshot, except the latest one, which may be in use. Ratis creates
      * a folder for each attempt, and keeps it if the attempt fails, so repeated attempts would fill a disk that is
      * nearly full. May be called while Ratis runs.
      */
-    static void deleteAbandoned(Path groupFolder) throws IOException {
-        Map<Path, FileTime> attempts = attempts(groupFolder);
-        for (Path attempt : attempts.keySet()) {
-            if (!isLatest(attempt, attempts)) {
+    void deleteAbandoned(Path groupFolder) throws IOException {
+        for (Path attempt : attempts(groupFolder)) {
+            if (!attempt.endsWith(receiving) && !attempt.endsWith(latest)) {
                 LOG.info("deleting abandoned snapshot installation folder={}", attempt);
                 FileTrees.delete(attempt);
             }
@@ -68,35 +82,25 @@ final class SnapshotInstallRecovery {
      *
      * @throws DamagedLogException if the leader has sent a damaged snapshot
      */
-    static void syncReceived(Path groupFolder) throws IOException {
-        Map<Path, FileTime> attempts = attempts(groupFolder);
-        for (Path attempt : attempts.keySet()) {
-            if (isLatest(attempt, attempts)) {
+    void syncReceived(Path groupFolder) throws IOException {
+        for (Path attempt : attempts(groupFolder)) {
+            if (attempt.endsWith(receiving)) {
                 FileTrees.sync(attempt.resolve(SnapshotFolder.name(SnapshotFolder.checkLatestIn(attempt))));
                 FileTrees.syncEntry(attempt);
             }
         }
     }
 
-    private static boolean isLatest(Path attempt, Map<Path, FileTime> attempts) {
-        return Collections.max(attempts.values()).equals(attempts.get(attempt));
-    }
-
-    /** Returns the folders of the attempts to install a snapshot, with the times at which they began. */
-    private static Map<Path, FileTime> attempts(Path groupFolder) throws IOException {
+    /** Returns the folders of the attempts to install a snapshot. */
+    private static List<Path> attempts(Path groupFolder) throws IOException {
         Path received = groupFolder.resolve(RECEIVED);
-        Map<Path, FileTime> attempts = new HashMap<>();
         if (!Files.isDirectory(received)) {
-            return attempts;
+            return List.of();
         }
         try (Stream<Path> entries = Files.list(received)) {
-            for (Path attempt : entries.toList()) {
-                if (attempt.getFileName().toString().startsWith(ATTEMPT)) {
-                    attempts.put(attempt, Files.getLastModifiedTime(attempt)); // Ratis adds one folder in it, at once
-                }
-            }
+            return entries.filter(entry -> entry.getFileName().toString().startsWith(ATTEMPT))
+                    .toList();
         }
-        return attempts;
     }
 
     /** Returns the renamed folders, newest first. */

@@ -163,7 +163,7 @@ public final class SnapshotWriter implements AutoCloseable {
     /** Deletes the folders of failed snapshot installations. Housekeeping calls it periodically. */
     public void deleteAbandonedInstalls() {
         try {
-            SnapshotInstallRecovery.deleteAbandoned(group.path());
+            state.snapshots.folder.installs.deleteAbandoned(group.path());
         } catch (IOException e) { // Ratis renames the folder in use when it is complete
             LOG.info("abandoned snapshot installations not deleted; will retry cause={}", e.toString());
         }

@@ -193,7 +193,7 @@ final class PeerRequests implements PeerServer.Handler {
         RaftServer to = receiver(request.getServerRequest()).getRaftServer();
         beginWrite();
         try {
-            return to.installSnapshot(request);
+            return hooks.receiveChunk(request.getSnapshotChunk().getRequestId(), () -> to.installSnapshot(request));
         } finally {
             writing.release();
         }

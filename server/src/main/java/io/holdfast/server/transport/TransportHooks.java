@@ -87,6 +87,11 @@ public interface TransportHooks {
      */
     void sendingSnapshot(FollowerInfo follower, long index, BooleanSupplier isChecking);
 
+    /** Passes a chunk of an attempt to install a snapshot to the server. Calls do not overlap. */
+    default <T> T receiveChunk(String attempt, CheckedSupplier<T, IOException> server) throws IOException {
+        return server.get();
+    }
+
     /** Returns the receiver of the nanoseconds from sending entries to a peer until its reply. */
     LongConsumer roundTrips(RaftPeerId peer);
 }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,21 +65,17 @@ class RatisSnapshotsTest extends RatisTests {
     }
 
     @Test
-    void eachAttempt_leavesAFolder_withTheTimeOfItsFirstChunk_andADigestForEachFile() throws IOException {
+    void eachAttempt_leavesAFolder_withItsId_andADigestForEachFile() throws IOException {
         group.machine.during.put("pause", () -> {
             throw new IllegalStateException("scripted failure");
         });
         group.start();
         send("a", 0);
-        FileTime early = FileTime.fromMillis(1_000_000);
-        Files.setLastModifiedTime(attempt("a"), early);
         assertThatThrownBy(() -> send("a", 1)).hasMessageContaining("scripted failure");
         send("b", 0);
 
-        assertThat(Files.getLastModifiedTime(attempt("a"))).isEqualTo(early);
         assertThat(names(attempt("a").resolve(NAME))).containsExactly("0", "0.md5", "1", "1.md5");
-        SnapshotInstallRecovery.deleteAbandoned(folder(group).path());
-        assertThat(names(attempt("b").getParent())).containsExactly("snapshot-b");
+        assertThat(names(attempt("b").getParent())).containsExactly("snapshot-a", "snapshot-b");
     }
 
     @Test
@@ -124,8 +119,8 @@ class RatisSnapshotsTest extends RatisTests {
         }
 
         assertThat(String.join(", ", changes))
-                .matches(
-                        "ENTRY_DELETE sm, ENTRY_CREATE (sm\\.tmp\\S+), ENTRY_CREATE sm, ENTRY_DELETE \\1, ENTRY_CREATE end");
+                .matches("ENTRY_DELETE sm, ENTRY_CREATE (sm\\.tmp\\S+), ENTRY_CREATE sm, ENTRY_DELETE \\1"
+                        + ", ENTRY_CREATE end");
         assertThat(names(folder(group).snapshots())).containsExactly(NAME);
     }
 

@@ -14,6 +14,8 @@ class SnapshotInstallRecoveryTest {
     @TempDir
     private Path group;
 
+    private final SnapshotInstallRecovery installs = new SnapshotInstallRecovery();
+
     private void snapshot(String folder, int index) throws IOException {
         Files.createDirectories(group.resolve(folder).resolve("snapshot_1_" + index));
     }
@@ -72,7 +74,7 @@ class SnapshotInstallRecoveryTest {
     }
 
     private Path attempt(String id, long modified) throws IOException {
-        Path attempt = Files.createDirectories(group.resolve("tmp/snapshot-" + id));
+        Path attempt = installs.receive(group, id, () -> Files.createDirectories(group.resolve("tmp/snapshot-" + id)));
         Files.createDirectories(attempt.resolve("snapshot_1_10"));
         Files.writeString(attempt.resolve("snapshot_1_10/CURRENT"), "half");
         Files.setLastModifiedTime(attempt, FileTime.fromMillis(modified));
@@ -80,12 +82,12 @@ class SnapshotInstallRecoveryTest {
     }
 
     @Test
-    void attempt_thatALaterOneReplaced_isDeleted_whileTheNodeRuns() throws IOException {
+    void attempt_thatALaterOneReplaced_isDeleted_alsoAfterAStepOfTheClock() throws IOException {
         Path first = attempt("b", 1_000);
         Path second = attempt("c", 2_000);
-        Path latest = attempt("a", 3_000);
+        Path latest = attempt("a", 500);
 
-        SnapshotInstallRecovery.deleteAbandoned(group);
+        installs.deleteAbandoned(group);
 
         assertThat(first).doesNotExist();
         assertThat(second).doesNotExist();
@@ -93,21 +95,23 @@ class SnapshotInstallRecoveryTest {
     }
 
     @Test
-    void attempts_ofWhichNoneIsTheLater_andOtherThings_stay() throws IOException {
-        Path one = attempt("a", 1_000);
-        Path other = attempt("b", 1_000);
+    void latestAttempt_andOtherThings_stay_afterChunksOfADeposedLeader() throws IOException {
+        Path old = attempt("a", 1_000);
+        Path latest = attempt("b", 1_000);
+        installs.receive(group, "a", () -> "refused");
+        installs.receive(group, "c", () -> "refused");
         Path notOurs = Files.createDirectories(group.resolve("tmp/else"));
 
-        SnapshotInstallRecovery.deleteAbandoned(group);
+        installs.deleteAbandoned(group);
 
-        assertThat(one).exists();
-        assertThat(other).exists();
+        assertThat(old).doesNotExist();
+        assertThat(latest).exists();
         assertThat(notOurs).exists();
     }
 
     @Test
     void nothing_isDeleted_whereNothingWasReceived() throws IOException {
-        SnapshotInstallRecovery.deleteAbandoned(group.resolve("none"));
+        installs.deleteAbandoned(group.resolve("none"));
 
         assertThat(group.resolve("none")).doesNotExist();
     }
