@@ -16,7 +16,6 @@ import io.holdfast.statemachine.access.Policy;
 import io.holdfast.tls.Certificates;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +47,7 @@ public final class Authenticator implements AutoCloseable {
     private static final String WRONG_PASSWORD = "The user or the password is wrong.";
     private static final String WRONG_TOKEN = "The token is wrong, or was revoked.";
 
-    private final Path data;
+    private final RecoveryToken.Verifier recovery;
     private final AuditLog audit;
     private final InstantSource clock;
     private final PasswordChecks passwords;
@@ -61,7 +60,7 @@ public final class Authenticator implements AutoCloseable {
 
     Authenticator(
             MemberConfig node, AuditLog audit, MeterRegistry metrics, InstantSource clock, LongSupplier nanoTime) {
-        this.data = node.data();
+        this.recovery = new RecoveryToken.Verifier(node.data(), nanoTime);
         this.audit = audit;
         this.clock = clock;
         this.passwords = new PasswordChecks(node.name(), nanoTime);
@@ -188,7 +187,7 @@ public final class Authenticator implements AutoCloseable {
 
     private Login byRecoveryToken(String token, String address, Policy policy) {
         User root = policy.user(Policy.ROOT);
-        if (root == null || !RecoveryToken.isValid(data, token)) {
+        if (root == null || !recovery.isValid(token)) {
             throw wrong(WRONG_TOKEN);
         }
         audit.record(Policy.ROOT, address, "Authenticate", AuditEvent.Outcome.DONE, "with a recovery token");

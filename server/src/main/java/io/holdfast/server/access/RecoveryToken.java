@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Token that stands for root at one node, because its hash is in a file in the node's data folder. An operator who has
@@ -34,15 +34,41 @@ public final class RecoveryToken implements AutoCloseable {
         return Credentials.bearer(token);
     }
 
-    /** Returns whether a token is valid for the node with that data folder. It reads the disk. */
-    static boolean isValid(Path data, String token) {
-        try {
-            Path file = data.resolve(FILE);
-            return Files.getLastModifiedTime(file).toInstant().plus(VALIDITY).isAfter(Instant.now())
-                    && MessageDigest.isEqual(
-                            Files.readAllBytes(file), Tokens.digest(token).toByteArray());
-        } catch (IOException e) {
-            return false;
+    /**
+     * Checks tokens at one node. A file is valid for a time after the node has first read it, and never if it is from
+     * before the node's start. So the wall clock has no influence. Safe for any thread.
+     */
+    static final class Verifier {
+        private final Path file;
+        private final LongSupplier nanoTime;
+        private byte[] digest = new byte[0];
+        private long expiry;
+
+        Verifier(Path data, LongSupplier nanoTime) {
+            this.file = data.resolve(FILE);
+            this.nanoTime = nanoTime;
+            boolean unused = read(Duration.ZERO);
+        }
+
+        /** Returns whether a token is valid. It reads the disk. */
+        synchronized boolean isValid(String token) {
+            return read(VALIDITY)
+                    && nanoTime.getAsLong() - expiry < 0
+                    && MessageDigest.isEqual(digest, Tokens.digest(token).toByteArray());
+        }
+
+        /** Returns whether the file is readable. A new content gets this validity. */
+        private boolean read(Duration validity) {
+            try {
+                byte[] found = Files.readAllBytes(file);
+                if (!MessageDigest.isEqual(found, digest)) {
+                    digest = found;
+                    expiry = nanoTime.getAsLong() + validity.toNanos();
+                }
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
         }
     }
 

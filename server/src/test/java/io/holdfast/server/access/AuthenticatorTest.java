@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -201,6 +202,22 @@ class AuthenticatorTest {
         assertThat(result(token.authorization(), "a")).isEqualTo("root");
         assertThat(result(new RecoveryToken().authorization(), "a")).contains("is wrong");
         token.close();
+        assertThat(result(token.authorization(), "a")).contains("is wrong");
+    }
+
+    @Test
+    void recoveryToken_endsAfterFiveMinutesOrARestart_whateverTheTimeOfItsFile() throws IOException {
+        RecoveryToken token = new RecoveryToken();
+        token.install(Files.createDirectories(node.data()));
+        Files.setLastModifiedTime(node.data().resolve("recovery-token"), FileTime.fromMillis(0));
+        assertThat(result(token.authorization(), "a")).isEqualTo("root");
+        millis.addAndGet(299_999);
+        assertThat(result(token.authorization(), "a")).isEqualTo("root");
+        millis.incrementAndGet();
+        assertThat(result(token.authorization(), "a")).contains("is wrong");
+
+        authenticator.close();
+        authenticator = new Authenticator(node, audit, metrics);
         assertThat(result(token.authorization(), "a")).contains("is wrong");
     }
 
