@@ -9,6 +9,7 @@ import io.holdfast.client.internal.codec.ContentCodec;
 import io.holdfast.client.internal.codec.DynamicCodec;
 import io.holdfast.client.internal.codec.ReferenceCache;
 import io.holdfast.client.internal.command.CommandExecutor;
+import io.holdfast.client.internal.command.RawRequests;
 import io.holdfast.client.internal.command.StaleReads;
 import io.holdfast.client.internal.command.TypedCommand;
 import io.holdfast.client.internal.command.TypedQuery;
@@ -99,6 +100,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HoldfastClient extends ObjectFactory implements AutoCloseable {
     // The file is long because it documents the entry point. Its methods delegate to the internal packages.
+
+    static {
+        RawRequests.grant(client -> ((HoldfastClient) client).executor);
+    }
 
     private final NettyChannels channels;
     private final SessionKeeper keeper;

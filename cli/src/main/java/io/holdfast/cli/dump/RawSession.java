@@ -18,7 +18,7 @@ final class RawSession {
     private final RawRequests raw;
 
     RawSession(HoldfastClient client) {
-        raw = new RawRequests(client);
+        raw = RawRequests.of(client);
     }
 
     Answer ask(Query.Builder query) {

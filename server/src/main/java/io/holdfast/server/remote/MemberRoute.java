@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A node, and the connection that leads to it. If the node's address does not work, another node relays the
@@ -49,10 +50,7 @@ final class MemberRoute implements AutoCloseable {
             String name, Endpoint address, Function<Endpoint, NettyChannelBuilder> channels, Optional<TlsContext> tls) {
         this.channels = channels;
         this.tls = tls;
-        this.way = new Way(
-                new MemberConnection(
-                        name, address, tls, () -> channels.apply(address).build()),
-                address);
+        this.way = new Way(connect(name, address, channel -> channel), address);
         this.advertised = name.isEmpty() ? Optional.empty() : Optional.of(address);
     }
 
@@ -90,15 +88,8 @@ final class MemberRoute implements AutoCloseable {
     /** Returns a new direct connection to the same address. A balancer may pass it to another node. */
     Way again() {
         Endpoint address = connection().address();
-        return new Way(
-                new MemberConnection(
-                        isIdentified() ? connection().name() : "",
-                        address,
-                        tls,
-                        () -> channels.apply(address)
-                                .defaultServiceConfig(ANY_ADDRESS)
-                                .build()),
-                address);
+        String name = isIdentified() ? connection().name() : "";
+        return new Way(connect(name, address, channel -> channel.defaultServiceConfig(ANY_ADDRESS)), address);
     }
 
     /** Returns a new connection that the node at an address relays. The node of this route must be identified. */
@@ -111,13 +102,12 @@ final class MemberRoute implements AutoCloseable {
                     .setProxyAddress(new InetSocketAddress(sameVersion(all), relay.port()))
                     .build();
         };
-        return new Way(
-                new MemberConnection(
-                        connection().name(),
-                        address,
-                        tls,
-                        () -> channels.apply(address).proxyDetector(proxy).build()),
-                relay);
+        return new Way(connect(connection().name(), address, channel -> channel.proxyDetector(proxy)), relay);
+    }
+
+    private MemberConnection connect(String name, Endpoint address, UnaryOperator<NettyChannelBuilder> options) {
+        return new MemberConnection(
+                name, address, tls, () -> options.apply(channels.apply(address)).build());
     }
 
     /** Returns any address of the same IP version as the first one. */

@@ -5,25 +5,26 @@ import io.holdfast.client.internal.session.PendingRequest;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Query;
 import java.io.IOException;
-import java.lang.reflect.Field;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends serialized messages in the session of a client, for {@code holdfast dump} and {@code load}. The client's jar
  * has its own copy of the message classes, so only bytes can pass. Refusals become the usual exceptions.
  */
-public final class RawRequests {
-    private final CommandExecutor executor;
+public record RawRequests(CommandExecutor executor) {
+    private static volatile @Nullable Function<Object, CommandExecutor> access;
 
-    /** Creates requests for a {@code HoldfastClient}. An accessor in that class would become part of the API. */
-    public RawRequests(Object client) {
-        try {
-            Field field = client.getClass().getDeclaredField("executor");
-            field.setAccessible(true);
-            executor = (CommandExecutor) field.get(client);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(client + " is not a client.", e);
-        }
+    /** Receives the accessor of {@code HoldfastClient}. A public method there would become part of the API. */
+    public static void grant(Function<Object, CommandExecutor> executorOfClient) {
+        access = executorOfClient;
+    }
+
+    /** Returns the requests of a {@code HoldfastClient}. */
+    public static RawRequests of(Object client) {
+        return new RawRequests(Objects.requireNonNull(access).apply(client));
     }
 
     /** Sends a command that does not wait. The result blocks until it has the reply. */
