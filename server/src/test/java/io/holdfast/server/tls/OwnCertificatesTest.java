@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import io.holdfast.server.audit.AuditLog;
+import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.LogCapture;
@@ -17,6 +18,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -267,5 +269,25 @@ class OwnCertificatesTest {
         start("raft");
 
         assertThat(log.text()).contains("the revocation list of 'CN=foreign' cannot be verified");
+    }
+
+    @Test
+    void passwordFileOfTheNode_opensItsKey() throws Exception {
+        char[] password = "a password".toCharArray();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("own", first.key(), password, new X509Certificate[] {first.certificate()});
+        try (var out = Files.newOutputStream(folder.resolve("own.p12"))) {
+            store.store(out, password);
+        }
+        Files.writeString(folder.resolve("n1.txt"), "\uFEFFa password\r\n");
+        Path file = Files.writeString(folder.resolve("c.yaml"), """
+                cluster: c
+                nodes: {n1: {client: h:1, raft: h:2, http: h:3, data: d}}
+                tls: {http: {certificate: own.p12, key: own.p12, ca: ca.pem, key-password-file: $node.txt}}
+                """);
+        config = ConfigReader.read(file).security().tls("http").orElseThrow();
+
+        assertThat(inUse(start("http"))).isEqualTo(first.certificate());
     }
 }

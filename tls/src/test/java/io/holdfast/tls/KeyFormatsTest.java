@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.server.tls;
+package io.holdfast.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -7,11 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.server.config.ConfigReader;
-import io.holdfast.server.tls.CertificateAuthority.Issued;
-import io.holdfast.tls.Pem;
-import io.holdfast.tls.TlsContext;
-import io.holdfast.tls.TlsSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -73,6 +68,8 @@ class KeyFormatsTest {
 
     @TempDir
     Path folder;
+
+    private record Issued(X509Certificate certificate, PrivateKey key) {}
 
     @BeforeAll
     static void issue() throws Exception {
@@ -191,15 +188,8 @@ class KeyFormatsTest {
     }
 
     private void requirePassword(Path file, Issued own) throws IOException {
-        Files.writeString(folder.resolve("n1.txt"), "\uFEFFa password\r\n");
-        Files.writeString(folder.resolve("ca"), pem(own.certificate()));
-        Path config = Files.writeString(folder.resolve("c.yaml"), """
-                cluster: c
-                nodes: {n1: {client: h:1, raft: h:2, http: h:3, data: d}}
-                tls: {http: {certificate: '%1$s', key: '%1$s', ca: ca, key-password-file: $node.txt}}
-                """.formatted(file));
-        TlsSettings settings =
-                ConfigReader.read(config).security().tls("http").orElseThrow().settings("n1");
+        Path ca = Files.writeString(folder.resolve("ca"), pem(own.certificate()));
+        TlsSettings settings = TlsSettings.SYSTEM.trusting(ca).withCertificate(file, file, PASSWORD);
 
         assertThat(new TlsContext(settings).firstToExpire()).contains(own.certificate());
         for (String wrong : List.of("", "wrong")) {
