@@ -499,48 +499,8 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
-            <!-- Error Prone is a javac plugin and needs no annotation processing; bench turns it on for JMH. -->
             <proc>none</proc>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs>
-                  <arg>-Xlint:${lint}</arg>
-                  <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>${errorprone.main}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs>
-                  <arg>-Xlint:${lint}</arg>
-                  <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>${errorprone.test}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
 
         <plugin>
@@ -711,14 +671,82 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- mvn -Plint verify: also fails for a warning of the compiler, Error Prone or NullAway, and for wrong formatting. -->
+    <profile>
+      <id>lint</id>
+      <dependencies>
+        <!-- Not used, and in no lib folder: a class path that differs makes this build compile, and so check, what
+             another one has compiled. -->
+        <dependency>
+          <groupId>org.apiguardian</groupId>
+          <artifactId>apiguardian-api</artifactId>
+          <version>${apiguardian.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs>
+                      <arg>-Xlint:${lint}</arg>
+                      <arg>-Werror</arg>
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                      <arg>${errorprone.main}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs>
+                      <arg>-Xlint:${lint}</arg>
+                      <arg>-Werror</arg>
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <arg>${errorprone.test}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- mvn -Pslow verify: the second tier of tests, without the first. -->
     <profile>
       <id>slow</id>
@@ -779,37 +807,15 @@
       <id>quick</id>
       <properties>
         <enforcer.phase>none</enforcer.phase>
-        <spotless.check.skip>true</spotless.check.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
-      <dependencies>
-        <!-- Not used, and in no lib folder: a class path that differs makes the next checked build compile, and so
-             check, what this one let pass. -->
-        <dependency>
-          <groupId>org.apiguardian</groupId>
-          <artifactId>apiguardian-api</artifactId>
-          <version>${apiguardian.version}</version>
-          <scope>provided</scope>
-        </dependency>
-      </dependencies>
       <build>
         <pluginManagement>
           <plugins>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <annotationProcessorPaths combine.self="override"/>
-              </configuration>
               <executions>
-                <execution>
-                  <id>default-compile</id>
-                  <configuration>
-                    <compilerArgs combine.self="override">
-                      <arg>-nowarn</arg>
-                    </compilerArgs>
-                  </configuration>
-                </execution>
                 <execution>
                   <id>default-testCompile</id>
                   <phase>none</phase>

@@ -44,4 +44,4 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B verify
+      - run: mvn -B verify -Plint
