@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ class ProbedClusterTest {
     /** Tests links to a minority, and links between followers, that are reset at random times. */
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
+    @Tag("slow")
     void leaderThatAMajorityReaches_isNeverDeposed(int members) {
         for (int seed = 0; seed < RUNS; seed++) {
             Random random = new Random(seed);

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FirstVersionMigrationTest {
     @ParameterizedTest
     @CsvSource({ClusterVersions.EQUAL_REPLICAS + ", 200", ClusterVersions.LATEST + ", 50"})
+    @Tag("slow")
     void replicas_areComparableAtEachEntryOfTheMigration_andEqualAfterIt(int version, int work, @TempDir Path folder)
             throws IOException {
         LogEntry raising = LogEntry.newBuilder()

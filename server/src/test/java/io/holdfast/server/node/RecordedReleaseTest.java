@@ -106,6 +106,7 @@ class RecordedReleaseTest {
     /** Several tables have rows only while an entry has left work to later ones, so the log also has such cuts. */
     @ParameterizedTest
     @MethodSource("completeVersions")
+    @Tag("slow")
     void log_usesEveryFieldAndTableOfItsVersion(int version) throws IOException {
         RecordedRelease release = unpack(version);
 

@@ -24,6 +24,7 @@ import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests of put, get, waits and unfinished items. {@link DeliveryTest} has the tests of deliveries. */
@@ -289,6 +290,7 @@ class QueueTest {
     }
 
     @Test
+    @Tag("slow")
     void chainOfDeadLetterQueues_howeverLong_isReclaimed() {
         script.play("a create Q0 queue | a created");
         for (int i = 1; i <= 3_000; i++) {

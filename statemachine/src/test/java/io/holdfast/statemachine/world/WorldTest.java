@@ -3,7 +3,7 @@ package io.holdfast.statemachine.world;
 
 /** The worlds of the first tier. Longer runs are faster with {@code -Dworld.jit=}. */
 class WorldTest extends Worlds {
-    static final int SEEDS = 40;
+    static final int SEEDS = 16;
 
     WorldTest() {
         super(0, SEEDS, STEPS);

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -191,6 +192,7 @@ class SharedConditionTest {
 
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // closing the client ends the waits
+    @Tag("slow")
     void signal_ofMoreThanAThousandWaiters_wakesAsManyAsItIsToWake() throws Exception {
         try (HoldfastClient brief = shared.cluster().connect()) {
             SharedRLock briefly = brief.rlock(name);
