@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.server.json.ValueReader;
 import io.holdfast.testing.HoldfastExtension;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.io.ByteArrayInputStream;
@@ -167,8 +167,8 @@ class InputAndOutputTest {
         client.sortedDict("many/dict").putAll(keys.stream().collect(Collectors.toMap(key -> key, key -> key)));
         client.list("many/list").addAll(keys);
 
-        assertThat(Json.read(run("get many/list --stream").out())).isEqualTo(keys);
-        assertThat(Json.read(run("get many/dict --stream").out()))
+        assertThat(ValueReader.parse(run("get many/list --stream").out())).isEqualTo(keys);
+        assertThat(ValueReader.parse(run("get many/dict --stream").out()))
                 .isEqualTo(client.sortedDict("many/dict").copy());
         assertThat(run("get many/dict --prefix k2499 --stream").out()).isEqualTo("{\"k2499\":\"k2499\"}\n");
     }

@@ -14,6 +14,7 @@ import io.holdfast.protocol.v1.NamedObject;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.QueryCheck;
+import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.rows.LockRow;
 import io.holdfast.statemachine.rows.NameRow;
@@ -98,7 +99,7 @@ public final class NameBrowser {
     }
 
     private List<Long> byRank(Order order, String after) {
-        long skipped = OperatorView.position(after);
+        long skipped = ContentAdapter.position(after);
         List<Long> objects = rank(order).stream()
                 .map(Ranked::object)
                 .filter(this::hasKind)

@@ -21,12 +21,13 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueueClear;
 import io.holdfast.protocol.v1.QueueCommand;
 import io.holdfast.protocol.v1.Refusal;
-import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.WatchedFeed;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.access.QueryCheck;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.contents.RefusedReadException;
 import io.holdfast.statemachine.core.Feeds;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.ReadContext;
@@ -54,7 +55,7 @@ import java.util.function.ToIntFunction;
  */
 public final class OperatorView {
     /** Maximum number of lines of a page. */
-    static final int PAGE = 50;
+    public static final int PAGE = 50;
 
     /** Number of rows of one table after which a search ends. */
     static final int EXAMINED = 200_000;
@@ -265,7 +266,7 @@ public final class OperatorView {
     /** Returns a page of the feeds that the caller may watch. */
     public FeedPage feeds(String after, ToIntFunction<Feed> watches) {
         Policy policy = check.rights().policy();
-        long skipped = position(after);
+        long skipped = ContentAdapter.position(after);
         List<View.Row<FeedRow>> rows = context.view().scan(Tables.FEEDS, Tables.FEEDS.key(), EXAMINED).stream()
                 .filter(row -> policy.watchRefusal(caller.user(), FeedRules.feed(row.key())) == null)
                 .skip(skipped)
@@ -283,17 +284,5 @@ public final class OperatorView {
                     .setWatches(watches.applyAsInt(feed)));
         }
         return page.build();
-    }
-
-    /** Returns the number in the {@code next} of a page; 0 for the first page. */
-    static long position(String after) {
-        if (!after.matches("\\d{0,18}")) {
-            throw invalid("The parameter 'after' must be the 'next' of the page before.");
-        }
-        return after.isEmpty() ? 0 : Long.parseLong(after);
-    }
-
-    static RefusedReadException invalid(String detail) {
-        return new RefusedReadException(RefusalCode.INVALID_ARGUMENT, detail);
     }
 }

@@ -38,6 +38,7 @@ class ArchitectureTest {
             ROOT + ".history",
             ROOT + ".usage",
             ROOT + ".core",
+            ROOT + ".contents",
             ROOT + ".cells");
 
     /** Classes of the module, without its tests. */

@@ -7,8 +7,8 @@ import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.cluster.SystemCommand;
-import io.holdfast.cli.common.Json;
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.server.json.ValueReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -61,7 +61,7 @@ class UpgradeIT {
                         .lines()
                         .filter(line -> line.contains("\"DEBUG\""))
                         .limit(1)
-                        .map(Json::read))
+                        .map(ValueReader::parse))
                 .singleElement()
                 .isInstanceOf(Map.class);
     }

@@ -10,9 +10,13 @@ import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.QueueInspection;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.server.json.Fields;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -112,7 +116,7 @@ final class CheckPass implements Pass {
     }
 
     @Override
-    public void begin(Target container, long ttlNanos, long line) {
+    public Optional<ContentAdapter> begin(Target container, long ttlNanos, long line) {
         boolean isDeclared = container.line != line;
         existing.check(container.label, container.isNew() && !begun.contains(container.label));
         if (!isDeclared && begun.size() < Dump.REFERRED) {
@@ -129,6 +133,7 @@ final class CheckPass implements Pass {
         if (existing == Load.Existing.REPLACE) {
             checkWrite(container, line);
         }
+        return container.contents(requests);
     }
 
     /** The cluster checks the rights for both branches of a transaction, but not the kinds in one that does not run. */
@@ -183,10 +188,10 @@ final class CheckPass implements Pass {
     }
 
     @Override
-    public void add(Target container, Content content, long line) {
-        rules.check(container.parameters, content);
+    public void add(Target container, ContentAdapter contents, Entry entry, long line) {
+        rules.check(contents, entry);
         checkWrite(container, line);
-        if (content instanceof Content.Shutdown) {
+        if (entry.isShutdown()) {
             isShutDown = true;
         } else if (isShutDown) {
             throw new IllegalArgumentException("the queue is shut down");

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.dump;
 
+import static io.holdfast.statemachine.contents.ContentAdapter.require;
+import static io.holdfast.statemachine.contents.ContentAdapter.requireNo;
+
 import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ValueParts;
-import io.holdfast.protocol.v1.ArrayParameters;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.server.json.Fields;
 import io.holdfast.statemachine.cells.CellType;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.contents.ContentAdapter.Entry;
+import io.holdfast.statemachine.contents.ContentAdapter.Shape;
 import io.holdfast.statemachine.values.ValueRules;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds contents that the cluster would refuse in any state. A problem causes an {@link IllegalArgumentException}.
@@ -19,61 +24,34 @@ import org.jspecify.annotations.Nullable;
 record ContentRules(int valueBytes) {
     void check(Parameters parameters) {
         require(parameters.getKindCase() != Parameters.KindCase.KIND_NOT_SET, "the parameters name no kind");
-        if (parameters.hasArray()) {
-            CellType unused = type(parameters.getArray().getTypecode());
-        }
-        if (parameters.hasValue()) {
-            element(parameters, parameters.getValue().getInitial());
+        String typecode =
+                parameters.getArray().getTypecode() + parameters.getValue().getTypecode();
+        if (parameters.hasArray() || (parameters.hasValue() && !typecode.equals("O"))) {
+            CellType type = CellType.of(typecode);
+            if (type == null) {
+                throw Fields.wrong(typecode, "a typecode");
+            }
+            boolean fits = parameters.hasArray()
+                    || type.fit(parameters.getValue().getInitial()).value() != null;
+            require(fits, "the value does not fit the typecode " + typecode);
+        } else if (parameters.hasValue()) {
+            value(parameters.getValue().getInitial(), valueBytes);
         }
         if (parameters.hasAttachment()) {
             value(parameters.getAttachment(), Limits.ATTACHMENT_BYTES);
         }
     }
 
-    void check(Parameters container, Content content) {
-        if (content instanceof Content.Entry line) {
-            key(container, line.entry().getKey());
-            value(line.entry().getValue(), valueBytes);
-        } else if (content instanceof Content.Element line) {
-            element(container, line.value());
-        } else if (content instanceof Content.Range range) {
-            ArrayParameters array = container.getArray();
-            CellType type = type(array.getTypecode());
-            require(array.hasInitial() || range.end() <= array.getLength(), "the cells end behind the array");
-            for (long cell : range.cells().getIntegers().getValuesList()) {
-                require(type.holds(cell, false), "a cell does not fit the typecode");
-            }
+    void check(ContentAdapter contents, Entry entry) {
+        if (contents.shape.takesKeys()) {
+            Value key = contents.shape == Shape.SET ? entry.value() : entry.key();
+            requireNo(ValueRules.keyProblem(key));
+            requireAtMost(Fingerprints.sizeWithout(key), Limits.KEY_BYTES, "bytes in a key");
         }
-    }
-
-    private void element(Parameters container, Value value) {
-        if (container.hasSet()) {
-            key(container, value);
-            return;
+        if (contents.shape != Shape.SET && contents.shape != Shape.CELLS && !entry.isShutdown()) {
+            value(entry.value(), valueBytes);
         }
-        value(value, valueBytes);
-        String typecode = container.getValue().getTypecode();
-        if (container.hasValue() && !typecode.equals("O")) {
-            require(type(typecode).fit(value).value() != null, "the value does not fit the typecode " + typecode);
-        }
-    }
-
-    private static CellType type(String typecode) {
-        CellType type = CellType.of(typecode);
-        if (type == null) {
-            throw Fields.wrong(typecode, "a typecode");
-        }
-        return type;
-    }
-
-    private static void key(Parameters container, Value key) {
-        requireNo(ValueRules.keyProblem(key));
-        requireAtMost(Fingerprints.sizeWithout(key), Limits.KEY_BYTES, "bytes in a key");
-        require(key.hasText() || !container.getDict().getSorted(), "a key of a sorted dict must be a text");
-        if (container.hasNamespace()) {
-            require(!key.getText().isEmpty() && !key.getText().startsWith("_"), "a name is empty, or begins with '_'");
-            requireAtMost(key.getTextBytes().size(), Limits.NAME_BYTES, "bytes in a name");
-        }
+        contents.check(entry);
     }
 
     private static void value(Value value, int mostBytes) {
@@ -85,15 +63,5 @@ record ContentRules(int valueBytes) {
 
     private static void requireAtMost(int count, int limit, String what) {
         requireNo(count <= limit ? null : "the cluster takes at most " + limit + " " + what + ", not " + count);
-    }
-
-    private static void require(boolean condition, String problem) {
-        requireNo(condition ? null : problem);
-    }
-
-    private static void requireNo(@Nullable String problem) {
-        if (problem != null) {
-            throw new IllegalArgumentException(problem);
-        }
     }
 }

@@ -14,19 +14,24 @@ import io.holdfast.protocol.v1.NamesQuery;
 import io.holdfast.protocol.v1.OpenCursor;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.server.json.ValueWriter;
 import io.holdfast.server.remote.CommandFailedException;
+import io.holdfast.statemachine.KindContents;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.contents.ContentAdapter.Source;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the containers below a prefix as of one instant. It remembers only the objects that others refer to. */
 public final class Dump {
@@ -38,21 +43,11 @@ public final class Dump {
     /** Maximum length of a chain of objects whose parameters refer to each other. */
     private static final int CHAIN = 100;
 
-    private static final Set<Kind> CONTAINERS = Set.of(
-            Kind.KIND_VALUE,
-            Kind.KIND_DICT,
-            Kind.KIND_SET,
-            Kind.KIND_LIST,
-            Kind.KIND_QUEUE,
-            Kind.KIND_NAMESPACE,
-            Kind.KIND_ARRAY);
-
     private final RawSession requests;
     private final long cursor;
     private final String prefix;
     private final Consumer<Object> out;
     private final Consumer<String> warn;
-    private final ValueWriter values = new ValueWriter(id -> declare(id, Parameters.Builder::getDictBuilder));
     private final Map<Long, String> declared = new HashMap<>();
     private final Deque<Long> nested = new ArrayDeque<>();
     private final Map<String, Long> others = new TreeMap<>();
@@ -73,11 +68,14 @@ public final class Dump {
     public long write() {
         out.accept(Map.of("holdfast_dump", FORMAT));
         long containers = 0;
-        NamesQuery.Builder page = NamesQuery.newBuilder().setPrefix(prefix).setLimit(ContentLines.PAGE);
+        NamesQuery.Builder page = NamesQuery.newBuilder().setPrefix(prefix).setLimit(ContentAdapter.PAGE);
         do {
             NamesAnswer names = ask(Query.newBuilder().setNames(page)).getNames();
             for (NamedObject object : names.getObjectsList()) {
-                if (CONTAINERS.contains(object.getKind())) {
+                Inspection kind = Inspection.newBuilder()
+                        .setKindValue(object.getKindValue())
+                        .build();
+                if (contents(kind, this::ask).isPresent()) {
                     nested.add(object.getObject());
                 } else {
                     leaveOut(object.getKind());
@@ -105,16 +103,20 @@ public final class Dump {
                     out.accept(heading("object", container));
                 }
             };
-            if (container.hasValue()) { // its inspection has the content
+            ContentAdapter contents = contents(container, this::ask).orElseThrow();
+            AtomicLong bound = new AtomicLong();
+            contents.dump(entry -> {
                 begin.run();
-            }
-            Function<Query.Builder, Answer> pages = query -> {
-                Answer page = ask(query);
-                begin.run();
-                return page;
-            };
-            new ContentLines(container, pages, values, out, warn).write();
+                if (entry.facts().getSession() == 0) {
+                    out.accept(new ContentLines(contents).write(entry, this::refer));
+                } else {
+                    bound.incrementAndGet();
+                }
+            });
             begin.run();
+            if (bound.get() > 0) {
+                warn.accept("left out the entries of '" + label(container) + "' that end with a session: " + bound);
+            }
         } catch (PermissionDeniedException e) {
             if (hasBegun.get()) {
                 throw e;
@@ -122,6 +124,12 @@ public final class Dump {
             warn.accept("left out '" + declared.getOrDefault(id, name) + "', which this user may not read");
         }
         return hasBegun.get();
+    }
+
+    /** Returns the adapter of an object; empty if dumps omit its kind. */
+    static Optional<ContentAdapter> contents(Inspection object, Function<Query.Builder, Answer> ask) {
+        return Optional.ofNullable(KindContents.of(new Source(object, ask, null)))
+                .filter(it -> it.batch > 0);
     }
 
     private void leaveOut(Kind kind) {
@@ -157,7 +165,7 @@ public final class Dump {
         if (object.getKind() == Kind.KIND_UNSPECIFIED) {
             warn.accept("left out object " + id
                     + ", which is referred to, but which this user may not read; an empty object takes its place");
-        } else if (object.getName().isEmpty() && CONTAINERS.contains(object.getKind())) {
+        } else if (object.getName().isEmpty() && contents(object, this::ask).isPresent()) {
             nested.add(id);
         } else if (object.getName().isEmpty()) {
             leaveOut(object.getKind());
@@ -168,12 +176,16 @@ public final class Dump {
         return label(object);
     }
 
+    private String refer(long id) {
+        return declare(id, Parameters.Builder::getDictBuilder);
+    }
+
     static String label(Inspection object) {
         return object.getName().isEmpty() ? "~" + object.getObject() : object.getName();
     }
 
     private Object heading(String sort, Inspection object) {
-        Map<String, @Nullable Object> line = Fields.of(sort, label(object));
+        Map<String, Object> line = new LinkedHashMap<>(Map.of(sort, label(object)));
         Parameters.Builder parameters = object.getParameters().toBuilder();
         if (parameters.hasCondition()) {
             line.put("lock", declare(parameters.getCondition().getLock(), Parameters.Builder::getRlockBuilder));
@@ -185,7 +197,7 @@ public final class Dump {
             parameters.getQueueBuilder().clearDeadLetter();
         }
         if (parameters.hasAttachment()) {
-            line.put("attachment", values.write(parameters.getAttachment()));
+            line.put("attachment", ValueWriter.exact(parameters.getAttachment(), this::refer));
         }
         line.put("parameters", parameters.clearAttachment().build());
         if (object.hasTtlNanos()) {

@@ -6,6 +6,9 @@ import com.google.protobuf.util.JsonFormat;
 import io.holdfast.cli.common.Json;
 import io.holdfast.protocol.text.TextInput;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.server.json.Fields;
+import io.holdfast.server.json.ValueReader;
+import io.holdfast.statemachine.contents.ContentAdapter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -35,6 +38,7 @@ final class DumpReader {
     private final List<Postponed> postponed = new ArrayList<>();
     private long postponedCharacters;
     private @Nullable Target current;
+    private Optional<ContentAdapter> contents = Optional.empty();
     private Object lastJson = Map.of();
     private Parameters lastParameters = Parameters.getDefaultInstance();
     private long line;
@@ -62,7 +66,7 @@ final class DumpReader {
         boolean isEmpty = true;
         for (Optional<String> text = lines.next(); text.isPresent(); line++, text = lines.next()) {
             if (!text.get().isBlank()) {
-                apply(new Fields(Json.read(text.get())));
+                apply(new Fields(ValueReader.parse(text.get())));
                 isEmpty = false;
                 postponedCharacters += text.get().length();
             }
@@ -103,9 +107,10 @@ final class DumpReader {
             throw new IllegalArgumentException("a line with the field 'object' must precede contents");
         } else {
             postpone(() -> {
-                Content content = Content.read(container, fields, values);
+                ContentAdapter adapter = contents.orElseThrow(() -> Fields.wrong(container.label, "a container"));
+                var entry = new ContentLines(adapter).read(fields, values);
                 fields.requireAllTaken();
-                pass.add(container, content, line);
+                pass.add(container, adapter, entry, line);
             });
         }
     }
@@ -150,7 +155,7 @@ final class DumpReader {
         }
         long ttl = fields.nanos("ttl");
         Target container = open(label, ttl, fields);
-        postpone(() -> pass.begin(container, ttl, line));
+        postpone(() -> contents = pass.begin(container, ttl, line));
         current = container;
         containers++;
     }

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.dump;
 
+import io.holdfast.protocol.v1.Inspection;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,13 @@ final class Target {
             }
         }
         return opened;
+    }
+
+    /** Returns a new adapter; empty if the object is no container. */
+    Optional<ContentAdapter> contents(RawSession requests) {
+        Inspection.Builder object = Inspection.newBuilder().setObject(id()).setParameters(parameters);
+        object.setKind(Kind.valueOf("KIND_" + parameters.getKindCase()));
+        return Dump.contents(object.build(), requests::ask);
     }
 
     long id() {

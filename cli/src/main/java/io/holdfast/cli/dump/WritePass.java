@@ -9,9 +9,12 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +86,7 @@ final class WritePass implements Pass {
     }
 
     @Override
-    public void begin(Target container, long ttlNanos, long line) {
+    public Optional<ContentAdapter> begin(Target container, long ttlNanos, long line) {
         finishContainer();
         existing.check(container.label, container.isNew());
         boolean replaces = !container.isNew() && existing == Load.Existing.REPLACE;
@@ -96,15 +99,20 @@ final class WritePass implements Pass {
         } else if (hasTtl) {
             afterContainer = () -> setTtl(container, ttlNanos);
         }
-        writer = new ContainerWriter(requests, window, container, hasTtl && container.isNew(), line);
-        if (replaces) {
-            writer.clear();
+        Optional<ContentAdapter> contents = container.contents(requests);
+        if (contents.isPresent()) {
+            writer =
+                    new ContainerWriter(requests, window, container, contents.get(), hasTtl && container.isNew(), line);
+            if (replaces) {
+                writer.clear();
+            }
         }
+        return contents;
     }
 
     @Override
-    public void add(Target container, Content content, long line) {
-        Objects.requireNonNull(writer).add(content, line);
+    public void add(Target container, ContentAdapter contents, Entry entry, long line) {
+        Objects.requireNonNull(writer).add(entry, line);
     }
 
     private void finishContainer() {

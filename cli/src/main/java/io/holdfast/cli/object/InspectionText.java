@@ -12,6 +12,7 @@ import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Owner;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.WaitersInspection;
+import io.holdfast.server.json.ValueWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -116,7 +117,7 @@ final class InspectionText {
             return owner(owner);
         }
         if (message instanceof Value value) {
-            return Printable.line(ValueText.of(value));
+            return Printable.line(ValueWriter.summary(value));
         }
         Map<FieldDescriptor, Object> fields = message.getAllFields();
         return fields.entrySet().stream()

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
-import io.holdfast.cli.common.Json;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
@@ -10,6 +9,7 @@ import io.holdfast.client.inspect.ObjectInfo;
 import io.holdfast.client.inspect.ObjectKind;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.client.value.ValueInfo;
+import io.holdfast.server.json.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,7 @@ public final class SetCommand extends ObjectSubcommand {
         switch (value) {
             case "true" -> event.set();
             case "false" -> event.clear();
-            default -> throw usage("'" + name + "' is an event; write true or false, not " + Json.excerpt(value));
+            default -> throw usage("'" + name + "' is an event; write true or false, not " + Fields.excerpt(value));
         }
     }
 

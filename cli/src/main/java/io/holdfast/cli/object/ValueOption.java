@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
-import io.holdfast.cli.common.Json;
 import io.holdfast.cli.common.StandardStreams;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.text.Reals;
 import io.holdfast.protocol.text.TextInput;
+import io.holdfast.server.json.Fields;
+import io.holdfast.server.json.ValueReader;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ final class ValueOption {
     }
 
     Object value(String argument) {
-        Object value = isJson ? Json.read(argument) : argument;
+        Object value = isJson ? ValueReader.parse(argument) : argument;
         if (value == null) {
             throw new IllegalArgumentException("this command cannot store null; use another value");
         }
@@ -100,7 +101,7 @@ final class ValueOption {
             return type.cast(type == BigInteger.class ? new BigInteger(number) : argument);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    Json.excerpt(argument) + " is not a " + (type == Double.class ? "" : "whole ")
+                    Fields.excerpt(argument) + " is not a " + (type == Double.class ? "" : "whole ")
                             + "number. A dict stores other values: set NAME KEY VALUE",
                     e);
         }

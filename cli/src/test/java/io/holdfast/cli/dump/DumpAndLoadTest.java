@@ -20,6 +20,7 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueuePage;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.testing.HoldfastExtension;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.io.ByteArrayInputStream;
@@ -162,7 +163,7 @@ class DumpAndLoadTest {
 
     @Test
     void severalPages_showOneInstant() throws Exception {
-        List<String> keys = IntStream.rangeClosed(0, ContentLines.PAGE)
+        List<String> keys = IntStream.rangeClosed(0, ContentAdapter.PAGE)
                 .mapToObj(number -> "k" + number)
                 .toList();
         client.dict("many/d").putAll(keys.stream().collect(Collectors.toMap(key -> key, key -> key)));

@@ -12,7 +12,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.joran.spi.JoranException;
-import io.holdfast.cli.common.Json;
+import io.holdfast.server.json.ValueReader;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +49,7 @@ class NodeLogTest {
         String line = encode(new NodeLog().json(), new LoggerContext());
 
         assertThat(line).matches("[ -~é]*\n");
-        assertThat(((Map<?, ?>) Json.read(line)).get("formattedMessage")).isEqualTo("name=" + NAME);
+        assertThat(((Map<?, ?>) ValueReader.parse(line)).get("formattedMessage"))
+                .isEqualTo("name=" + NAME);
     }
 }

@@ -12,6 +12,7 @@ import io.holdfast.client.lock.LockOptions;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.value.Typecode;
+import io.holdfast.server.json.ValueReader;
 import io.holdfast.testing.HoldfastExtension;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.io.PrintWriter;
@@ -429,7 +430,7 @@ class ObjectCommandsTest {
         client.event("json");
         String result = run(command + " -o json");
         assertThat(result).startsWith("0 ");
-        assertThat(Json.read(result.substring(2))).isInstanceOfAny(Map.class, List.class);
+        assertThat(ValueReader.parse(result.substring(2))).isInstanceOfAny(Map.class, List.class);
     }
 
     @Test

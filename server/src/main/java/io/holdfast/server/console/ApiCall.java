@@ -4,9 +4,12 @@ package io.holdfast.server.console;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.http.WebRequest;
+import io.holdfast.server.json.ValueReader;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.OperatorView;
 import io.holdfast.statemachine.StateCursor;
+import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.values.ValueRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -42,9 +45,12 @@ record ApiCall(WebRequest request, Login login) {
     /** Returns a parameter that is JSON. */
     Value value(String name) {
         try {
-            return ValueParser.parse(text(name));
+            Value value = ValueReader.PLAIN.read(ValueReader.parse(text(name)));
+            ContentAdapter.requireNo(ValueRules.problem(value));
+            return value;
         } catch (IllegalArgumentException e) {
-            throw new ApiException(400, "The parameter '" + name + "' is not valid: " + e.getMessage());
+            throw new ApiException(
+                    400, "The parameter '" + name + "' must be JSON, with texts in double quotes: " + e.getMessage());
         }
     }
 

@@ -28,6 +28,7 @@ import io.holdfast.server.admin.NodeOperations;
 import io.holdfast.server.admin.NodeSecurity;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.discovery.PeerDiscovery;
+import io.holdfast.server.json.ValueWriter;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.NameBrowser;
 import io.holdfast.statemachine.OperatorView;
@@ -195,7 +196,7 @@ final class ApiRoutes {
             Value value = whole.hasValue()
                     ? whole.getValue().getValue()
                     : whole.getElection().getValue();
-            ValueText text = new ValueText(value, LISTED_CHARACTERS - 3);
+            ValueWriter text = ValueWriter.preview(value, LISTED_CHARACTERS - 3);
             listed.setValue(text.text() + (text.isCut() ? "..." : ""));
         }
         return listed.setInspection(brief(whole));

@@ -8,12 +8,15 @@ import io.holdfast.protocol.v1.ContentEntry;
 import io.holdfast.protocol.v1.ContentPage;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.server.admin.NodeOperations;
+import io.holdfast.server.json.ValueWriter;
 import io.holdfast.statemachine.ContainerEntries;
-import io.holdfast.statemachine.ContainerEntries.Entry;
-import io.holdfast.statemachine.EntryCommands;
+import io.holdfast.statemachine.OperatorView;
 import io.holdfast.statemachine.Redrive;
+import io.holdfast.statemachine.contents.ContentAdapter.Entry;
+import io.holdfast.statemachine.contents.ContentAdapter.Page;
 import io.holdfast.statemachine.values.ValueRules;
 import java.io.IOException;
 import java.util.Base64;
@@ -31,15 +34,14 @@ record ContentRoutes(NodeOperations operations) {
 
     ContentPage contents(ApiCall call) throws IOException {
         return call.read(operations.raft(), state -> {
-            ContainerEntries container = new ContainerEntries(state, call.id("id"));
-            ContainerEntries.Page found;
+            ContainerEntries container = new ContainerEntries(state, call.id("id"), Right.RIGHT_READ);
+            Page found;
             if (call.flag("delayed")) {
                 found = container.delayed(call.text("after"));
             } else if (call.text("key").isEmpty()) {
-                found = container.page(call.text("after"));
+                found = container.page(call.text("after"), OperatorView.PAGE);
             } else {
-                found = new ContainerEntries.Page(
-                        container.find(call.value("key")).stream().toList(), "");
+                found = new Page(container.find(call.value("key")).stream().toList(), "");
             }
             ContentPage.Builder page = ContentPage.newBuilder().setNext(found.next());
             found.entries().forEach(entry -> page.addEntries(show(entry, container.hasKeys())));
@@ -48,8 +50,8 @@ record ContentRoutes(NodeOperations operations) {
     }
 
     static ContentEntry show(Entry entry, boolean hasKey) {
-        ValueText key = new ValueText(entry.key(), SHOWN);
-        ValueText value = new ValueText(entry.value(), SHOWN);
+        ValueWriter key = ValueWriter.preview(entry.key(), SHOWN);
+        ValueWriter value = ValueWriter.preview(entry.value(), SHOWN);
         boolean fits = entry.key().getSerializedSize() <= SHOWN;
         return entry.facts().toBuilder()
                 .setKey(hasKey ? key.text() : "")
@@ -78,19 +80,16 @@ record ContentRoutes(NodeOperations operations) {
             return change(
                     call,
                     () -> new ApiException(412, "The key exists already."),
-                    container -> container
-                            .commands()
-                            .add(call.value("key"), call.value(container.hasKeys() ? "value" : "key")));
+                    container -> container.add(call.value("key"), call.value(container.hasKeys() ? "value" : "key")));
         }
         return change(
                 call,
                 ContentRoutes::changed,
-                container -> container.commands().replace(seen(call, container), call.value("value")));
+                container -> container.replace(seen(call, container), call.value("value")));
     }
 
     Reply remove(ApiCall call) throws IOException {
-        return change(
-                call, ContentRoutes::changed, container -> container.commands().remove(seen(call, container)));
+        return change(call, ContentRoutes::changed, container -> container.remove(seen(call, container)));
     }
 
     Reply purge(ApiCall call) throws IOException {
@@ -130,10 +129,11 @@ record ContentRoutes(NodeOperations operations) {
 
     private Reply change(ApiCall call, Supplier<ApiException> conflict, Function<ContainerEntries, Command> change)
             throws IOException {
-        Command command =
-                call.read(operations.leader(), state -> change.apply(new ContainerEntries(state, call.id("id"))));
+        Command command = call.read(
+                operations.leader(),
+                state -> change.apply(new ContainerEntries(state, call.id("id"), Right.RIGHT_WRITE)));
         Reply reply = run(call, command);
-        if (!EntryCommands.hasChanged(reply)) {
+        if (!reply.getTransaction().getSucceeded() && !reply.getDecided()) {
             throw conflict.get();
         }
         return Reply.newBuilder().setRevision(reply.getRevision()).build();

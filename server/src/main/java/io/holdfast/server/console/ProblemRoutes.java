@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.ObjectProblems;
 import io.holdfast.protocol.v1.PrefixUsage;
 import io.holdfast.protocol.v1.QueueDetail;
 import io.holdfast.protocol.v1.QueueTrend;
+import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.UsageReport;
 import io.holdfast.protocol.v1.WaitGraph;
 import io.holdfast.server.admin.NodeOperations;
@@ -69,7 +70,8 @@ final class ProblemRoutes {
             long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
             QueueDetail.Builder detail = QueueDetail.newBuilder().setTrend(trends.observe(state.queue(id), now));
             if (state.rights(id).getRead()) {
-                for (var oldest : new ContainerEntries(state, id).ofQueue(0, 1).entries()) {
+                var first = new ContainerEntries(state, id, Right.RIGHT_READ).page("", 1);
+                for (var oldest : first.entries()) {
                     detail.setOldest(ContentRoutes.show(oldest, true))
                             .setOldestMinAgeMillis(
                                     trends.minAge(id, oldest.key().getInteger(), now));

@@ -33,8 +33,6 @@ import io.holdfast.statemachine.store.RowWeight;
 import io.holdfast.statemachine.store.Table;
 import io.holdfast.statemachine.store.Table.Buffering;
 import io.holdfast.statemachine.store.Tables;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,7 +172,7 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
         return divideUp(fullAt, limiter.getGranularity()) * limiter.getGranularity();
     }
 
-    private static long divideUp(long dividend, long divisor) {
+    static long divideUp(long dividend, long divisor) {
         return -Math.floorDiv(-dividend, divisor);
     }
 
@@ -270,25 +268,5 @@ public final class RateLimiterMachine extends TypedMachine<RateLimiterRow, RateL
     protected void inspect(
             ReadContext context, ObjectId object, RateLimiterRow limiter, Inspection.Builder inspection) {
         inspection.setRateLimiter(RateLimiterInspection.newBuilder().setKeys(limiter.getBuckets()));
-    }
-
-    /**
-     * State of a bucket.
-     *
-     * @param permits the whole permits that it has; negative if later ones are reserved
-     */
-    public record Bucket(String key, long permits, long nanosUntilFull) {}
-
-    /** Returns the first stored buckets of an existing limiter, from a key on. */
-    public static List<Bucket> buckets(ReadContext context, long object, String from, int limit) {
-        RateLimiterRow limiter = context.view().require(RATE_LIMITERS, RATE_LIMITERS.key(object));
-        Key end = BUCKETS.key(object).afterPrefix();
-        List<Bucket> buckets = new ArrayList<>();
-        for (var stored : context.view().scan(BUCKETS, BUCKETS.key(object, from), end, limit)) {
-            long nanos = Math.max(0, new RefillMeter(limiter).fullAt(stored.row()) - context.now());
-            buckets.add(new Bucket(
-                    stored.key().text(1), limiter.getBurst() - divideUp(nanos, limiter.getInterval()), nanos));
-        }
-        return buckets;
     }
 }

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.cli.dump;
+package io.holdfast.server.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.text.Reals;
-import io.holdfast.protocol.v1.Cells;
 import io.holdfast.protocol.v1.ListValue;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.MapValue;
@@ -11,21 +16,91 @@ import io.holdfast.protocol.v1.NullValue;
 import io.holdfast.protocol.v1.Opaque;
 import io.holdfast.protocol.v1.Reference;
 import io.holdfast.protocol.v1.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the JSON of {@link ValueWriter}. A wrong form causes an {@link IllegalArgumentException}.
+ * Reads values from JSON. A wrong form causes an {@link IllegalArgumentException}.
  *
- * @param ids returns the id of the object with a label
+ * @param ids for the form of {@link ValueWriter#exact}: returns the id of the object with a label
  */
-record ValueReader(ToLongFunction<String> ids) {
-    Value read(@Nullable Object json) {
+public record ValueReader(@Nullable ToLongFunction<String> ids) {
+    /** Reader of plain JSON, in which a key that begins with $ has no special meaning. */
+    public static final ValueReader PLAIN = new ValueReader(null);
+
+    /** Bound on the memory of a text that is read. The largest value in a dump has fewer tokens. */
+    private static final long MAX_TOKENS = 2_000_000;
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    /**
+     * Returns the maps, lists and single values in a JSON text.
+     *
+     * @throws IllegalArgumentException if the text is not JSON, has a key twice, or has a number that would change
+     */
+    public static @Nullable Object parse(String text) {
+        try (JsonParser tokens = JSON.createParser(text)) {
+            if (tokens.nextToken() == null) {
+                throw Fields.wrong(text, "JSON; write an empty text as \"\"");
+            }
+            Object value = value(tokens);
+            if (tokens.nextToken() != null) {
+                throw Fields.wrong(text, "JSON: it has more than one value");
+            }
+            return value;
+        } catch (JsonProcessingException e) {
+            String line = e.getLocation() == null || text.indexOf('\n') < 0
+                    ? ""
+                    : " in line " + e.getLocation().getLineNr();
+            throw new IllegalArgumentException(
+                    Fields.excerpt(text) + " is not JSON" + line + ": " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Reads the value that begins with the current token. The parser bounds the depth. */
+    private static @Nullable Object value(JsonParser tokens) throws IOException {
+        return switch (tokens.currentToken()) {
+            case START_OBJECT -> {
+                Map<String, @Nullable Object> map = new LinkedHashMap<>();
+                for (String name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
+                    tokens.nextToken();
+                    map.put(name, value(tokens));
+                }
+                yield map;
+            }
+            case START_ARRAY -> {
+                List<@Nullable Object> list = new ArrayList<>();
+                while (tokens.nextToken() != JsonToken.END_ARRAY) {
+                    list.add(value(tokens));
+                }
+                yield list;
+            }
+            case VALUE_NUMBER_FLOAT -> Reals.parse(tokens.getText());
+            case VALUE_NUMBER_INT -> tokens.getNumberValue();
+            case VALUE_TRUE, VALUE_FALSE -> tokens.getBooleanValue();
+            case VALUE_NULL -> null;
+            default -> tokens.getText();
+        };
+    }
+
+    /** Returns the value for a result of {@link #parse}, which it uses up. */
+    public Value read(@Nullable Object json) {
         Value.Builder value = Value.newBuilder();
         if (json == null) {
             value.setNull(NullValue.NULL_VALUE);
@@ -42,7 +117,7 @@ record ValueReader(ToLongFunction<String> ids) {
         } else if (json instanceof Map<?, ?> map) {
             MapValue.Builder entries = value.getMapBuilder();
             for (Object key : map.keySet()) {
-                if (key instanceof String tag && tag.startsWith("$")) {
+                if (ids != null && key instanceof String tag && tag.startsWith("$")) {
                     return whole(map, fields -> tagged(tag, fields)).build();
                 }
             }
@@ -94,7 +169,7 @@ record ValueReader(ToLongFunction<String> ids) {
         return list;
     }
 
-    MapEntry entry(Fields fields) {
+    private MapEntry entry(Fields fields) {
         return MapEntry.newBuilder()
                 .setKey(read(fields.take("key")))
                 .setValue(read(fields.take("value")))
@@ -103,33 +178,9 @@ record ValueReader(ToLongFunction<String> ids) {
 
     private Reference reference(Fields fields) {
         return Reference.newBuilder()
-                .setObject(ids.applyAsLong(fields.text("$object")))
+                .setObject(Objects.requireNonNull(ids).applyAsLong(fields.text("$object")))
                 .setKind(fields.has("kind") ? fields.number("kind") : 0)
                 .build();
-    }
-
-    /** Returns cells of an array with that typecode. */
-    Cells cells(String typecode, List<?> json) {
-        Cells.Builder cells = Cells.newBuilder();
-        StringBuilder text = new StringBuilder();
-        for (Object each : json) {
-            Value cell = read(each);
-            boolean isReal = "fd".contains(typecode);
-            boolean isText = "uw".contains(typecode);
-            boolean isUnsigned = "LQ".contains(typecode);
-            if (isText && cell.getText().codePoints().count() == 1) {
-                text.append(cell.getText());
-            } else if (isReal && (cell.hasReal() || cell.hasInteger())) {
-                cells.getRealsBuilder().addValues(cell.hasReal() ? cell.getReal() : real(String.valueOf(each)));
-            } else if (isUnsigned && (cell.hasInteger() || cell.hasBigInteger())) {
-                cells.getUnsignedBuilder().addValues(Long.parseUnsignedLong(String.valueOf(each)));
-            } else if (!isText && cell.hasInteger()) {
-                cells.getIntegersBuilder().addValues(cell.getInteger());
-            } else {
-                throw Fields.wrong(each, "a cell of the typecode " + typecode);
-            }
-        }
-        return (text.isEmpty() ? cells : cells.setText(text.toString())).build();
     }
 
     private static <T> List<T> all(List<?> json, Function<Fields, T> reader) {

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.statemachine;
+package io.holdfast.statemachine.contents;
 
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 
-/** Thrown if an {@link OperatorView} refuses a request. The message is for the caller. */
-public final class RefusedReadException extends RuntimeException {
+/** Thrown if the request of an operator is refused. The message is for the caller. */
+public final class RefusedReadException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     private final RefusalCode code;
 
-    RefusedReadException(Refusal refusal) {
+    public RefusedReadException(Refusal refusal) {
         this(refusal.getCode(), refusal.getDetail());
     }
 
     RefusedReadException(RefusalCode code, String detail) {
-        super(detail, null, false, false);
+        super(detail);
         this.code = code;
     }
 

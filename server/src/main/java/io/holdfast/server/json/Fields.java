@@ -1,49 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.cli.dump;
+package io.holdfast.server.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.holdfast.cli.common.Json;
 import io.holdfast.server.config.UnitParser;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** JSON object whose fields are taken one by one. A wrong field causes an {@link IllegalArgumentException}. */
-final class Fields {
+public final class Fields {
     private final Map<?, ?> left;
 
-    Fields(@Nullable Object json) {
+    /** Takes over a result of {@link ValueReader#parse}, and removes each field that is taken. */
+    public Fields(@Nullable Object json) {
         if (!(json instanceof Map<?, ?> map)) {
             throw wrong(json, "a JSON object");
         }
-        left = new LinkedHashMap<>(map);
+        left = map;
     }
 
-    /** Returns a JSON object to write, which keeps the order of its fields. */
-    static Map<String, @Nullable Object> of(String name, @Nullable Object value) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put(name, value);
-        return fields;
-    }
-
-    boolean has(String name) {
+    public boolean has(String name) {
         return left.containsKey(name);
     }
 
-    @Nullable
-    Object take(String name) {
+    public @Nullable Object take(String name) {
         if (!has(name)) {
             throw new IllegalArgumentException("the field '" + name + "' is missing");
         }
         return left.remove(name);
     }
 
-    String text(String name) {
+    public String text(String name) {
         return asText(take(name));
     }
 
@@ -55,7 +46,7 @@ final class Fields {
         throw wrong(json, "a list");
     }
 
-    int number(String name) {
+    public int number(String name) {
         Object json = take(name);
         if (json instanceof Integer number && number >= 0) {
             return number;
@@ -63,7 +54,7 @@ final class Fields {
         throw wrong(json, "a whole number from 0 to 2^31-1");
     }
 
-    boolean flag(String name) {
+    public boolean flag(String name) {
         Object json = take(name);
         if (json instanceof Boolean flag) {
             return flag;
@@ -77,7 +68,7 @@ final class Fields {
     }
 
     /** Returns a positive duration in nanoseconds; 0 if the field is absent. */
-    long nanos(String name) {
+    public long nanos(String name) {
         if (!has(name)) {
             return 0;
         }
@@ -89,7 +80,7 @@ final class Fields {
     }
 
     /** Refuses a field that was not taken. Otherwise, a misspelt one would be ignored. */
-    void requireAllTaken() {
+    public void requireAllTaken() {
         if (!left.isEmpty()) {
             throw wrong(left.keySet().iterator().next(), "a field that is allowed here");
         }
@@ -102,8 +93,13 @@ final class Fields {
         throw wrong(json, "a text of whole characters");
     }
 
-    static IllegalArgumentException wrong(@Nullable Object json, String expected) {
-        return new IllegalArgumentException(
-                Json.excerpt(json instanceof String text ? text : Json.write(json)) + " is not " + expected);
+    /** Returns the exception for a part of the input that is not as expected. */
+    public static IllegalArgumentException wrong(@Nullable Object json, String expected) {
+        return new IllegalArgumentException(excerpt(String.valueOf(json)) + " is not " + expected);
+    }
+
+    /** Returns the beginning of a value in quotes, for a message. */
+    public static String excerpt(String text) {
+        return "'" + text.replaceFirst("(?s)\\A(.{60}).+", "$1...") + "'";
     }
 }
