@@ -51,6 +51,9 @@ public final class CommandTraining {
             COMMANDS.forEach(
                     command -> Main.run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--config=" + config))
                             .toArray(String[]::new)));
+            Path dump = config.resolveSibling("dump.jsonl");
+            Files.writeString(dump, "{\"object\":\"dict\",\"parameters\":{\"dict\":{}}}\n{\"key\":1,\"value\":1}");
+            Main.run("load", "--merge", dump.toString(), "--config=" + config);
             try (HoldfastClient client = HoldfastClient.connect(
                     ConfigReader.read(config, "n1").self().client().toString())) {
                 createObjects(client);

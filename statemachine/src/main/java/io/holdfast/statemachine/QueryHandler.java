@@ -143,6 +143,11 @@ final class QueryHandler {
         if (rows.size() == limit) {
             names.setNext(rows.get(rows.size() - 1).key().text(0));
         }
+        if (query.getAllowance() && query.getPrefixBytes().size() <= Limits.NAME_BYTES) {
+            var rights = check.rights();
+            names.setAllowance(new UsageReports(view)
+                    .allowance(rights.policy(), rights.caller().user(), query.getPrefix()));
+        }
         return Answer.newBuilder().setNames(names);
     }
 

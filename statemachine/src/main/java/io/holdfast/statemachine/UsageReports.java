@@ -2,9 +2,13 @@
 package io.holdfast.statemachine;
 
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Allowance;
 import io.holdfast.protocol.v1.PrefixQuota;
 import io.holdfast.protocol.v1.PrefixUsage;
+import io.holdfast.protocol.v1.QuotaRoom;
+import io.holdfast.protocol.v1.Right;
 import io.holdfast.protocol.v1.UsageReport;
+import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.store.Key;
@@ -66,6 +70,39 @@ final class UsageReports {
                                 ? ""
                                 : names.get(NAMES_AT_ONCE - 1).key().text(0))
                 .build();
+    }
+
+    /** Returns the rights of a user to a name, and the room of those of its quotas that the user may see. */
+    Allowance allowance(Policy policy, long user, String name) {
+        Allowance.Builder allowance = Allowance.newBuilder()
+                .setRead(policy.allows(user, Right.RIGHT_READ, name))
+                .setWrite(policy.allows(user, Right.RIGHT_WRITE, name))
+                .setCreate(policy.allows(user, Right.RIGHT_CREATE, name))
+                .setManage(policy.allows(user, Right.RIGHT_MANAGE, name));
+        int[] characters = name.codePoints().toArray();
+        for (int length = 0; length <= characters.length; length++) {
+            String prefix = new String(characters, 0, length);
+            if (view.get(Tables.QUOTAS, Tables.QUOTAS.key(prefix)) != null && policy.covers(user, prefix)) {
+                allowance.addQuotas(room(summed(prefix)));
+            }
+        }
+        UsageRow own =
+                allowance.getQuotasCount() == 0 ? null : view.get(Tables.NAME_USAGE, Tables.NAME_USAGE.key(name));
+        if (own != null) {
+            allowance.setBytes(own.getBytes()).setObjects(own.getObjects());
+        }
+        return allowance.build();
+    }
+
+    private static QuotaRoom.Builder room(PrefixUsage.Builder used) {
+        QuotaRoom.Builder room = QuotaRoom.newBuilder().setPrefix(used.getPrefix());
+        if (used.getQuota().hasBytes()) {
+            room.setBytes(used.getQuota().getBytes() - used.getBytes());
+        }
+        if (used.getQuota().hasObjects()) {
+            room.setObjects(used.getQuota().getObjects() - used.getObjects());
+        }
+        return room;
     }
 
     private PrefixUsage.Builder summed(String prefix) {

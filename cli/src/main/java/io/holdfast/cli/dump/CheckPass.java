@@ -1,38 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.dump;
 
-import io.holdfast.client.errors.NoSuchObjectException;
-import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.v1.Allowance;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.Inspection;
-import io.holdfast.protocol.v1.Opened;
+import io.holdfast.protocol.v1.NamesAnswer;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueueInspection;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.server.json.Fields;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
+import io.holdfast.statemachine.values.ValueRules;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /** Checks a dump against the rules and the state of the cluster, and changes nothing. */
 final class CheckPass implements Pass {
-    /** Stands for an object that the load creates. No object has its id. */
-    private static final Opened NEW =
-            Opened.newBuilder().setObject(-1).setCreated(true).build();
-
     private final RawSession requests;
     private final Load.Existing existing;
     private final ContentRules rules;
+    private final InitialContents initial;
+    private final QuotaCheck quotas = new QuotaCheck();
     private final Window window = new Window();
 
     /** The first containers, to detect one that occurs twice. */
     private final Set<String> begun = new HashSet<>();
+
+    /** The first objects, and the first contents, that count for quotas. */
+    private final Set<String> created = new HashSet<>();
+
+    private final Set<String> counted = new HashSet<>();
 
     private final Set<String> obsolete = new LinkedHashSet<>();
 
@@ -40,11 +49,16 @@ final class CheckPass implements Pass {
     private long room;
 
     private boolean isShutDown;
+    private boolean hasAnonymous;
 
-    /** True if the current container exists, and the right to write it is not checked yet. */
-    private boolean isUnchecked;
+    /** Objects that the load creates get negative ids, which no object has. */
+    private long lastId;
 
-    CheckPass(RawSession requests, Load.Existing existing) {
+    /** The declared objects that the user may not write. */
+    private final Map<Long, Target> readOnly = new HashMap<>();
+
+    CheckPass(RawSession requests, Load.Existing existing, InitialContents initial) {
+        this.initial = initial;
         this.requests = requests;
         this.existing = existing;
         this.rules = new ContentRules(requests.maxValueBytes());
@@ -56,52 +70,69 @@ final class CheckPass implements Pass {
     }
 
     @Override
-    public Supplier<Opened> open(String label, Parameters parameters, long ttlNanos) {
+    public Supplier<Target.Found> open(String label, Parameters parameters, long ttlNanos) {
         rules.check(parameters);
         if (Target.isAnonymous(label)) {
-            return () -> NEW;
+            if (!hasAnonymous) {
+                hasAnonymous = true;
+                checkAnonymousCreation();
+            }
+            return () -> new Target.Found(--lastId, true, Target.UNCHECKED);
         }
         if (label.isEmpty() || label.getBytes(StandardCharsets.UTF_8).length > Limits.NAME_BYTES) {
             throw Fields.wrong(label, "a name of 1 to " + Limits.NAME_BYTES + " bytes");
         }
-        Supplier<Inspection> inspection = requests.inspect(label);
+        Query.Builder query = Query.newBuilder();
+        query.getNamesBuilder().setPrefix(label).setLimit(1).setAllowance(true);
+        Supplier<Answer> answer = requests.begin(query);
         return () -> {
-            try {
-                return Opened.newBuilder()
-                        .setObject(inspection.get().getObject())
-                        .build();
-            } catch (NoSuchObjectException e) {
-                return NEW;
-            }
+            NamesAnswer names = answer.get().getNames();
+            boolean isNew = names.getObjectsCount() == 0
+                    || !names.getObjects(0).getName().equals(label);
+            Allowance allowance = names.hasAllowance() ? names.getAllowance() : Target.UNCHECKED;
+            return new Target.Found(isNew ? --lastId : names.getObjects(0).getObject(), isNew, allowance);
         };
     }
 
     @Override
     public void declare(Target object, long ttlNanos) {
+        checkOpen(object, ttlNanos);
+        if (!object.allowance().getWrite()) {
+            readOnly.put(object.id(), object);
+        }
+    }
+
+    private void checkOpen(Target object, long ttlNanos) {
         if (object.isNew()) {
             checkCreation(object);
+            if (!created.contains(object.label) && created.size() < Dump.REFERRED) {
+                quotas.create(object, ttlNanos);
+                created.add(object.label);
+            }
         } else if (!Load.hasPartner(object.parameters)) {
             checkParameters(object);
         }
     }
 
-    /** The cluster checks the right to create first, and then refuses a TTL of 0. */
     private void checkCreation(Target object) {
-        if (!Target.isAnonymous(object.label)) {
-            Command.Builder command = Command.newBuilder();
-            command.getOpenBuilder()
-                    .setName(object.label)
-                    .setTtlNanos(0)
-                    .getParametersBuilder()
-                    .getDictBuilder();
-            Supplier<Reply> reply = requests.send(command.build());
-            window.add(object.line, object.line, 0, () -> {
-                try {
-                    Reply unused = reply.get();
-                } catch (IllegalArgumentException | UnsupportedOperationException expected) {
-                    // Only a missing right is a problem.
-                }
-            });
+        if (!object.allowance().getCreate()) {
+            throw object.lacks("create");
+        }
+        Target partner = readOnly.get(Load.partner(object.parameters));
+        if (partner != null) {
+            throw partner.lacks("write");
+        }
+    }
+
+    /** The cluster checks the right first, and then refuses parameters without a kind. */
+    private void checkAnonymousCreation() {
+        try {
+            Reply unused = requests.send(Command.newBuilder()
+                            .setCreate(CreateObject.getDefaultInstance())
+                            .build())
+                    .get();
+        } catch (IllegalArgumentException | UnsupportedOperationException expected) {
+            // Only a missing right is a problem.
         }
     }
 
@@ -117,46 +148,31 @@ final class CheckPass implements Pass {
 
     @Override
     public Optional<ContentAdapter> begin(Target container, long ttlNanos, long line) {
+        initial.finish();
+        boolean isRepeated = begun.contains(container.label);
         boolean isDeclared = container.line != line;
-        existing.check(container.label, container.isNew() && !begun.contains(container.label));
+        existing.check(container.label, container.isNew() && !isRepeated);
         if (!isDeclared && begun.size() < Dump.REFERRED) {
             begun.add(container.label);
+        }
+        if (counted.size() < Dump.REFERRED ? !counted.add(container.label) : existing != Load.Existing.REFUSE) {
+            quotas.skip(container);
         }
         room = Long.MAX_VALUE;
         isShutDown = false;
         if (!container.isNew() && container.parameters.hasQueue()) {
             beginExistingQueue(container);
         } else if (!isDeclared) {
-            declare(container, ttlNanos);
+            checkOpen(container, ttlNanos);
         }
-        isUnchecked = !container.isNew();
-        if (existing == Load.Existing.REPLACE) {
-            checkWrite(container, line);
+        if (existing == Load.Existing.REPLACE
+                && !container.isNew()
+                && !container.allowance().getWrite()) {
+            throw container.lacks("write");
         }
-        return container.contents(requests);
-    }
-
-    /** The cluster checks the rights for both branches of a transaction, but not the kinds in one that does not run. */
-    private void checkWrite(Target container, long line) {
-        if (!isUnchecked) {
-            return;
-        }
-        isUnchecked = false;
-        Command.Builder command = Command.newBuilder();
-        command.getTransactionBuilder()
-                .addOtherwiseBuilder()
-                .getCommandBuilder()
-                .getDictBuilder()
-                .setObject(container.id())
-                .getUpdateBuilder();
-        Supplier<Reply> reply = requests.send(command.build());
-        window.add(line, line, 0, () -> {
-            try {
-                Reply unused = reply.get();
-            } catch (ObjectDeletedException | UnsupportedOperationException expected) {
-                // The name has expired meanwhile, or the cluster has no transactions yet.
-            }
-        });
+        Optional<ContentAdapter> contents = container.contents(requests);
+        contents.ifPresent(it -> quotas.begin(container, it, ttlNanos, existing == Load.Existing.MERGE));
+        return contents;
     }
 
     private void beginExistingQueue(Target container) {
@@ -168,6 +184,10 @@ final class CheckPass implements Pass {
                         || deadLetter != container.parameters.getQueue().getDeadLetter()
                         || (deadLetter != 0
                                 && isShutDown(requests.inspect(deadLetter).get())))) {
+            if (!container.allowance().getManage()) {
+                throw container.lacks("manage");
+            }
+            checkCreation(container);
             obsolete.add(container.label);
             if (obsolete.size() > Dump.REFERRED) {
                 throw new IllegalArgumentException("more than " + Dump.REFERRED + " queues must be deleted first");
@@ -190,7 +210,8 @@ final class CheckPass implements Pass {
     @Override
     public void add(Target container, ContentAdapter contents, Entry entry, long line) {
         rules.check(contents, entry);
-        checkWrite(container, line);
+        checkRights(container, contents, entry);
+        quotas.add(container, contents, entry, line);
         if (entry.isShutdown()) {
             isShutDown = true;
         } else if (isShutDown) {
@@ -200,8 +221,30 @@ final class CheckPass implements Pass {
         }
     }
 
+    private void checkRights(Target container, ContentAdapter contents, Entry entry) {
+        for (ObjectId id : ValueRules.references(entry.value())) {
+            Target referred = readOnly.get(id.value());
+            if (referred != null && !referred.allowance().getRead()) {
+                throw referred.lacks("read");
+            }
+        }
+        if (!container.allowance().getWrite()) {
+            if (!container.isNew()) {
+                throw container.lacks("write");
+            }
+            initial.add(container, contents, entry);
+        }
+    }
+
     @Override
     public void end() {
+        initial.finish();
+        quotas.end();
         window.awaitAll();
+    }
+
+    @Override
+    public void endFile() {
+        quotas.check();
     }
 }

@@ -32,10 +32,11 @@ public final class Load {
     /** Prepares one load. {@code source} names the input in messages. */
     public Load(HoldfastClient client, Existing existing, String source) {
         RawSession requests = new RawSession(client);
+        InitialContents initial = new InitialContents(requests.maxValueBytes());
         this.client = client;
         this.source = source;
-        this.check = new CheckPass(requests, existing);
-        this.write = new WritePass(requests, existing);
+        this.check = new CheckPass(requests, existing, initial);
+        this.write = new WritePass(requests, existing, initial);
     }
 
     /** Checks the whole file, then stores it, and returns the number of containers. */
@@ -52,7 +53,9 @@ public final class Load {
 
     private long read(Pass pass, InputStream in) {
         try {
-            return new DumpReader(pass).read(in);
+            long containers = new DumpReader(pass).read(in);
+            pass.endFile();
+            return containers;
         } catch (LineException e) {
             String state = write.hasWritten() ? "A part was loaded, and stays." : "Nothing was loaded.";
             throw new CommandFailedException(source + ", " + e.getMessage() + ". " + state, e);
@@ -61,7 +64,13 @@ public final class Load {
 
     /** Returns whether the parameters contain the id of another object. */
     static boolean hasPartner(Parameters parameters) {
-        return parameters.hasCondition() || parameters.getQueue().getDeadLetter() != 0;
+        return partner(parameters) != 0;
+    }
+
+    static long partner(Parameters parameters) {
+        return parameters.hasCondition()
+                ? parameters.getCondition().getLock()
+                : parameters.getQueue().getDeadLetter();
     }
 
     static IllegalArgumentException queueIsFull() {

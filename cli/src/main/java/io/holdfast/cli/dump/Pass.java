@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.dump;
 
-import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
@@ -11,7 +10,7 @@ import java.util.function.Supplier;
 /** The receiver of the lines of a dump. {@link #open} runs ahead of the other methods, which follow the lines. */
 interface Pass {
     /** Sends the requests that open an object. The result blocks until it has their answers. */
-    Supplier<Opened> open(String label, Parameters parameters, long ttlNanos);
+    Supplier<Target.Found> open(String label, Parameters parameters, long ttlNanos);
 
     /** Handles the first line of an object that later lines refer to. */
     void declare(Target object, long ttlNanos);
@@ -24,4 +23,7 @@ interface Pass {
 
     /** Ends a dump, and waits for all requests. */
     void end();
+
+    /** Ends the input, which may have several dumps. */
+    default void endFile() {}
 }

@@ -25,7 +25,7 @@ final class RawSession {
         return begin(query).get();
     }
 
-    private Supplier<Answer> begin(Query.Builder query) {
+    Supplier<Answer> begin(Query.Builder query) {
         Supplier<byte[]> answer = parsing(() -> raw.ask(query.build().toByteArray()));
         return () -> parsing(() -> Answer.parseFrom(answer.get()));
     }

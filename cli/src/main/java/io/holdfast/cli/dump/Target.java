@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.dump;
 
+import io.holdfast.protocol.v1.Allowance;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
-import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import java.util.Optional;
@@ -12,6 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /** An object that a dump names. The request that opens it may still be in flight. */
 final class Target {
+    /** The allowance of an object for which the cluster has reported none. */
+    static final Allowance UNCHECKED = Allowance.newBuilder()
+            .setRead(true)
+            .setWrite(true)
+            .setCreate(true)
+            .setManage(true)
+            .build();
+
+    /** The answer of the cluster. */
+    record Found(long id, boolean isNew, Allowance allowance) {}
+
     final String label;
 
     /** The parameters, without the attachment. */
@@ -20,10 +31,10 @@ final class Target {
     /** The line that has introduced the object. */
     final long line;
 
-    private final Supplier<Opened> pending;
-    private @Nullable Opened opened;
+    private final Supplier<Found> pending;
+    private @Nullable Found opened;
 
-    Target(String label, Parameters parameters, long line, Supplier<Opened> pending) {
+    Target(String label, Parameters parameters, long line, Supplier<Found> pending) {
         this.label = label;
         this.parameters = parameters;
         this.line = line;
@@ -35,7 +46,7 @@ final class Target {
     }
 
     /** Waits for the answer of the cluster. */
-    Opened opened() {
+    private Found opened() {
         if (opened == null) {
             try {
                 opened = pending.get();
@@ -54,10 +65,20 @@ final class Target {
     }
 
     long id() {
-        return opened().getObject();
+        return opened().id();
     }
 
     boolean isNew() {
-        return opened().getCreated();
+        return opened().isNew();
+    }
+
+    Allowance allowance() {
+        return opened().allowance();
+    }
+
+    /** Returns the exception for a missing right. */
+    LineException lacks(String right) {
+        String problem = "the user lacks the right '" + right + "' to '" + label + "'; see 'holdfast grant add'";
+        return LineException.of(line, line, new IllegalArgumentException(problem));
     }
 }

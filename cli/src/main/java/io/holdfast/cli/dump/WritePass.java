@@ -31,6 +31,7 @@ final class WritePass implements Pass {
 
     private final RawSession requests;
     private final Load.Existing existing;
+    private final InitialContents initial;
     private final Window window = new Window();
 
     /** The TTLs of objects that any later line may refer to. */
@@ -40,7 +41,8 @@ final class WritePass implements Pass {
     private Runnable afterContainer = () -> {};
     private boolean hasWritten;
 
-    WritePass(RawSession requests, Load.Existing existing) {
+    WritePass(RawSession requests, Load.Existing existing, InitialContents initial) {
+        this.initial = initial;
         this.requests = requests;
         this.existing = existing;
     }
@@ -50,12 +52,12 @@ final class WritePass implements Pass {
     }
 
     @Override
-    public Supplier<Opened> open(String label, Parameters parameters, long ttlNanos) {
+    public Supplier<Target.Found> open(String label, Parameters parameters, long ttlNanos) {
         Command.Builder command = Command.newBuilder();
         if (Target.isAnonymous(label)) {
             command.getCreateBuilder().setParameters(parameters);
         } else {
-            command.getOpenBuilder().setName(label).setParameters(parameters);
+            command.getOpenBuilder().setName(label).setParameters(initial.addTo(label, parameters));
             if (ttlNanos != 0) {
                 command.getOpenBuilder().setTtlNanos(Math.max(LEAST_TTL_NANOS, ttlNanos));
             }
@@ -66,13 +68,14 @@ final class WritePass implements Pass {
         boolean mayDiffer = command.hasOpen() && Load.hasPartner(parameters);
         return () -> {
             try {
-                return reply.get().getOpened();
+                Opened opened = reply.get().getOpened();
+                return new Target.Found(opened.getObject(), opened.getCreated(), Target.UNCHECKED);
             } catch (ObjectMismatchException e) { // each load creates an anonymous partner again
                 Inspection found = mayDiffer ? requests.inspect(label).get() : null;
                 if (found == null || found.getParameters().getKindCase() != kind) {
                     throw e;
                 }
-                return Opened.newBuilder().setObject(found.getObject()).build();
+                return new Target.Found(found.getObject(), false, Target.UNCHECKED);
             }
         };
     }
@@ -112,7 +115,9 @@ final class WritePass implements Pass {
 
     @Override
     public void add(Target container, ContentAdapter contents, Entry entry, long line) {
-        Objects.requireNonNull(writer).add(entry, line);
+        if (!container.isNew() || !initial.has(container.label)) {
+            Objects.requireNonNull(writer).add(entry, line);
+        }
     }
 
     private void finishContainer() {

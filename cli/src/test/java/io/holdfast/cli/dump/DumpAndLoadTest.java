@@ -16,6 +16,8 @@ import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.Inspection;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.QueuePage;
 import io.holdfast.protocol.v1.Result;
@@ -32,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -44,6 +47,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(180)
 class DumpAndLoadTest {
@@ -93,6 +97,63 @@ class DumpAndLoadTest {
         } finally {
             System.setIn(before);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNRECOGNIZED")
+    void storedValue_raisesTheUsage_returnsInADump_andNeedsExactlyItsQuota(Kind kind) throws IOException {
+        var contents = Dump.contents(Inspection.newBuilder().setKind(kind).build(), new RawSession(client)::ask);
+        if (contents.isEmpty()) {
+            return;
+        }
+        String name = kind.name().replace("KIND_", "").toLowerCase(Locale.ROOT);
+        String parameters = Map.of("value", "'typecode':'O'", "array", "'typecode':'b','length':'1101'").getOrDefault(name, "");
+        String heading = "{'object':'%s/a','parameters':{'%s':{%s}}}\n".formatted(kind, name, parameters).replace('\'', '"');
+        String line = switch (contents.get().shape) {
+            case MAP -> "{\"key\":\"k\",\"value\":\"a text of more than 16 bytes\"}\n";
+            case SET, SEQUENCE, SINGLE -> "{\"value\":\"a text of more than 16 bytes\"}\n";
+            case CELLS -> "{\"index\":1100,\"cells\":[7]}\n";
+        };
+        assertThat(load(heading, "").errors()).isEmpty();
+        long empty = usage(kind + "/");
+        assertThat(load(heading + line, " --merge").errors()).isEmpty();
+        long full = usage(kind + "/");
+        assertThat(full).isGreaterThan(empty);
+        String dump = run("dump " + kind + "/").out();
+        assertThat(dump).contains(line);
+        client.delete(kind + "/a");
+
+        run("quota set " + kind + "/ --bytes " + (full - 1) + "B");
+        assertThat(load(dump, "").errors()).contains("bytes by at least 1;", "Nothing was loaded");
+        run("quota set " + kind + "/ --objects 1 --bytes " + full + "B");
+        assertThat(load(dump, "").errors()).isEmpty();
+        assertThat(load(dump, " --replace").errors()).isEmpty();
+        assertThat(run("dump " + kind + "/").out()).isEqualTo(dump);
+    }
+
+    private static long usage(String prefix) {
+        return Long.parseLong(run("usage -o json " + prefix).out().replaceFirst("(?s).*?\"bytes\":\"(\\d+).*", "$1"));
+    }
+
+    @Test
+    void quota_countsNestedObjects_andRepeatedKeysOnce() throws IOException {
+        String heading = "{\"object\":\"tight/d\",\"parameters\":{\"dict\":{}}}\n";
+        String nested = heading + """
+                {"declare":"~1","parameters":{"list":{}}}
+                {"key":1,"value":{"$object":"~1"}}
+                {"object":"~1","parameters":{"list":{}}}
+                """;
+        run("quota set tight/ --bytes 1KiB");
+        assertThat(load(nested + "{\"value\":1}\n".repeat(20), "").errors()).contains("bytes", "Nothing was loaded");
+        run("quota set tight/ --bytes 1KiB --objects 1");
+        assertThat(load(nested, "").errors()).contains("objects by at least 1;", "Nothing was loaded");
+
+        String repeated = heading + "{\"key\":1,\"value\":1}\n".repeat(99);
+        assertThat(load(repeated, "").errors()).isEmpty();
+        assertThat(load(repeated.repeat(9), " --merge").errors()).isEmpty();
+        run("quota set tight/ --bytes 100B");
+        assertThat(load(repeated, " --merge").errors()).isEmpty();
+        assertThat(load(repeated, " --replace").errors()).contains("Nothing was loaded");
     }
 
     @Test

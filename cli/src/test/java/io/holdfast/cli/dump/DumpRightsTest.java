@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.QuotaRoom;
 import io.holdfast.testing.HoldfastExtension;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.io.IOException;
@@ -78,11 +80,32 @@ class DumpRightsTest {
             assertThat(errors.toString()).contains("lacks the right 'write'", "Nothing was loaded");
         }
 
+        run("grant add ann read,create --prefix fixed/ --token-file " + root, 0);
+        String fixed = """
+                {"object":"fixed/array","parameters":{"array":{"typecode":"b","length":"2"}}}
+                {"index":0,"cells":[0,7]}
+                {"object":"fixed/value","parameters":{"value":{"typecode":"O"}}}
+                {"value":["x"]}
+                {"object":"fixed/without","parameters":{"list":{}}}
+                """;
+        errors.getBuffer().setLength(0);
+        run("load " + Files.writeString(file, fixed + "{\"value\":1}") + asAnn, 1);
+        assertThat(errors.toString()).contains("lacks the right 'write' to 'fixed/without'", "Nothing was loaded");
+        run("load " + Files.writeString(file, fixed) + asAnn, 0);
+        assertThat(run("dump fixed/" + asAnn, 0)).contains(fixed);
+
         run("load " + Files.writeString(file, dump) + asAnn, 0);
         run("load --replace " + file + asAnn, 0);
         HoldfastClient ann = holdfast.cluster().connect(builder -> builder.tokenFile(token));
         assertThat(ann.dict("ann/new/d").get("own")).isEqualTo(1L);
         assertThat(ann.ttl("ann/new/d")).isBetween(Duration.ofMinutes(50), Duration.ofHours(1));
+        run("quota set a --objects 99 --token-file " + root, 0);
+        run("quota set ann/ --objects 99 --token-file " + root, 0);
+        Query.Builder query = Query.newBuilder();
+        query.getNamesBuilder().setPrefix("ann/x").setLimit(1).setAllowance(true);
+        assertThat(new RawSession(ann).ask(query).getNames().getAllowance().getQuotasList())
+                .extracting(QuotaRoom::getPrefix)
+                .containsExactly("ann/");
         run("auth disable --token-file " + root, 0); // the extension compares the states without credentials
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.IntToLongFunction;
  */
 final class ArrayChunks {
     /** Number of cells per chunk. The last chunk of an array may have fewer. */
-    private static final int CHUNK_CELLS = 1_024;
+    static final int CHUNK_CELLS = 1_024;
 
     private static final ArrayChunkRow ZEROS = zeros(CHUNK_CELLS);
 

@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.ArrayGetRange;
 import io.holdfast.protocol.v1.ArrayParameters;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.MapEntry;
+import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.cells.CellType;
@@ -27,6 +28,9 @@ public final class ArrayContents extends ContentAdapter {
 
     /** The index from which a load has written no cell. Zeros are not written there, because they would take room. */
     private long loaded;
+
+    /** The index from which {@link #usage} has counted no chunk. */
+    private long counted = Math.min(array.getLength(), ArrayChunks.CHUNK_CELLS);
 
     public ArrayContents(Source source) {
         super(source, Shape.CELLS, 1);
@@ -65,6 +69,43 @@ public final class ArrayContents extends ContentAdapter {
     public void check(Entry entry) {
         long end = index(entry.key()) + encode(entry.value()).length;
         require(array.hasInitial() || end <= array.getLength(), "the cells end behind the array");
+    }
+
+    @Override
+    public long emptyUsage() {
+        return Long.BYTES * Math.min(array.getLength(), ArrayChunks.CHUNK_CELLS);
+    }
+
+    @Override
+    public long usage(Entry entry) {
+        long[] cells = encode(entry.value());
+        long bytes = 0;
+        for (int i = 0; i < cells.length; i++) {
+            long index = index(entry.key()) + i;
+            if (cells[i] != 0 && index >= counted && index < array.getLength()) {
+                long chunk = index - index % ArrayChunks.CHUNK_CELLS;
+                counted = Math.min(array.getLength(), chunk + ArrayChunks.CHUNK_CELLS);
+                bytes += Long.BYTES * (counted - chunk);
+            }
+        }
+        return bytes;
+    }
+
+    @Override
+    public int setInitial(Parameters.Builder parameters, List<Entry> entries) {
+        if (array.hasInitial() || array.getLength() > Limits.FRAME_BYTES) {
+            return -1;
+        }
+        long[] all = new long[(int) array.getLength()];
+        for (Entry entry : entries) {
+            long[] cells = encode(entry.value());
+            System.arraycopy(cells, 0, all, (int) index(entry.key()), cells.length);
+        }
+        return parameters
+                .getArrayBuilder()
+                .setInitial(codec().decode(all))
+                .getInitial()
+                .getSerializedSize();
     }
 
     @Override

@@ -6,11 +6,13 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ContentEntry;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.MapEntry;
+import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.store.RowUsage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -143,6 +145,21 @@ public abstract class ContentAdapter {
     /** Builds the command for the next entries of a dump. It stays empty if a new object has them already. */
     public void load(Command.Builder command, List<MapEntry> entries, long nanos, boolean isNew) {
         put(command, entries.get(0).getKey(), entries.get(0).getValue(), nanos);
+    }
+
+    /** Returns a lower bound on the bytes of usage of an object without entries, beyond those of each object. */
+    public long emptyUsage() {
+        return 0;
+    }
+
+    /** Returns a lower bound on the bytes of usage that the next entry of a dump adds, if its key is new. */
+    public long usage(Entry entry) {
+        return entry.isShutdown() ? 0 : RowUsage.element(entry.value());
+    }
+
+    /** Makes the entries of a dump the initial content of parameters. Returns its bytes; -1 if that is impossible. */
+    public int setInitial(Parameters.Builder parameters, List<Entry> entries) {
+        return -1;
     }
 
     /** Returns the command that one of these methods builds, unless it stays empty. */

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.dict;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.Batch;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ContentEntry;
@@ -13,7 +14,7 @@ import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.contents.ContentAdapter;
-import io.holdfast.protocol.Batch;
+import io.holdfast.statemachine.values.ValueRules;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,6 +71,13 @@ public final class DictContents extends ContentAdapter {
     public void check(Entry entry) {
         boolean isSorted = source.object().getParameters().getDict().getSorted();
         require(entry.key().hasText() || !isSorted, "a key of a sorted dict must be a text");
+    }
+
+    @Override
+    public long usage(Entry entry) {
+        boolean isSorted = source.object().getParameters().getDict().getSorted();
+        int key = isSorted ? entry.key().getTextBytes().size() : ValueRules.keyBytes(entry.key()).length;
+        return key + super.usage(entry);
     }
 
     @Override

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.dict;
 
+import io.holdfast.protocol.Batch;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.SetPage;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.contents.ContentAdapter;
-import io.holdfast.protocol.Batch;
+import io.holdfast.statemachine.store.RowUsage;
+import io.holdfast.statemachine.values.ValueRules;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +51,11 @@ public final class SetContents extends ContentAdapter {
     @Override
     public void clear(Command.Builder command) {
         command.getSetBuilder().setObject(id).getUpdateBuilder().setClear(true);
+    }
+
+    @Override
+    public long usage(Entry entry) {
+        return ValueRules.keyBytes(entry.value()).length + RowUsage.element(Value.getDefaultInstance());
     }
 
     @Override

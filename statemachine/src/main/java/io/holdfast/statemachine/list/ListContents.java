@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.store.RowUsage;
 import java.util.List;
 
 /** The elements of a list, by their indexes. */
@@ -44,6 +45,11 @@ public final class ListContents extends ContentAdapter {
     @Override
     public void clear(Command.Builder command) {
         command.getListBuilder().setObject(id).getClearBuilder();
+    }
+
+    @Override
+    public long usage(Entry entry) {
+        return RowUsage.ELEMENT_BYTES + entry.value().getSerializedSize();
     }
 
     @Override

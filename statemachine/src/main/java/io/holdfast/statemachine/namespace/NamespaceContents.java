@@ -47,6 +47,11 @@ public final class NamespaceContents extends ContentAdapter {
     }
 
     @Override
+    public long usage(Entry entry) {
+        return entry.key().getTextBytes().size() + super.usage(entry);
+    }
+
+    @Override
     public void check(Entry entry) {
         String name = name(entry.key());
         require(!name.isEmpty() && !name.startsWith("_"), "a name is empty, or begins with '_'");

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.value;
 
+import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.cells.CellType;
@@ -27,6 +29,18 @@ public final class ValueContents extends ContentAdapter {
     @Override
     public void put(Command.Builder command, Value key, Value value, long nanos) {
         command.getValueBuilder().setObject(id).getSetBuilder().setValue(value);
+    }
+
+    @Override
+    public long usage(Entry entry) {
+        return source.object().getParameters().getValue().getTypecode().equals("O") ? super.usage(entry) : 0;
+    }
+
+    @Override
+    public int setInitial(Parameters.Builder parameters, List<Entry> entries) {
+        Value last = entries.get(entries.size() - 1).value();
+        parameters.getValueBuilder().setInitial(last);
+        return Fingerprints.sizeWithout(last);
     }
 
     @Override
