@@ -2,6 +2,7 @@
 package io.holdfast.cli.object;
 
 import io.holdfast.cli.common.Json;
+import io.holdfast.cli.dump.ExactValues;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
@@ -49,10 +50,18 @@ public final class GetCommand extends ObjectSubcommand {
                     "Prints a dict, set or list of any size in constant memory. The pages are from different instants.")
     private boolean streams;
 
+    @Option(
+            names = "--exact",
+            description = "Prints values in the JSON of 'dump', which keeps each type. KEY may be such JSON too.")
+    private boolean isExact;
+
     @Override
     int run(HoldfastClient client) {
         if (prefix != null && key != null) {
             throw usage("KEY and --prefix both select entries; use one of them");
+        }
+        if (isExact) {
+            return printExact(client);
         }
         ObjectInfo found = client.inspect(name);
         if (prefix != null) {
@@ -63,6 +72,17 @@ public final class GetCommand extends ObjectSubcommand {
             return printValue(key == null ? whole(client, found) : element(client, found, key));
         } catch (OutOfMemoryError e) {
             throw new CommandFailedException("'" + name + "' does not fit in memory; add --stream", e);
+        }
+    }
+
+    private int printExact(HoldfastClient client) {
+        if (prefix != null || streams) {
+            throw usage("--exact excludes --prefix and --stream; use 'dump'");
+        }
+        try {
+            return printValue(new ExactValues(client, name).get(key));
+        } catch (OutOfMemoryError e) {
+            throw new CommandFailedException("'" + name + "' does not fit in memory; use 'dump'", e);
         }
     }
 

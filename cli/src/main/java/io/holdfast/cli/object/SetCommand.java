@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.object;
 
+import io.holdfast.cli.dump.ExactValues;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.array.ArrayInfo;
 import io.holdfast.client.array.SharedArray;
@@ -43,6 +44,11 @@ public final class SetCommand extends ObjectSubcommand {
     @Option(names = "--sorted", description = "Creates a sorted dict, and fails if the name has another object.")
     private boolean isSorted;
 
+    @Option(
+            names = "--exact",
+            description = "Reads VALUE in the JSON of 'dump', which keeps each type. KEY may be such JSON too.")
+    private boolean isExact;
+
     @Override
     int run(HoldfastClient client) {
         if (isSorted && arguments.size() == 1) {
@@ -50,13 +56,16 @@ public final class SetCommand extends ObjectSubcommand {
         }
         String value = values.text(arguments.get(arguments.size() - 1));
         Optional<ObjectInfo> found = find(client);
-        if (arguments.size() == 1) {
+        if (isExact) {
+            String key = arguments.size() == 1 ? null : arguments.get(0);
+            new ExactValues(client, name).set(key, value, found.isEmpty() || isSorted, isSorted);
+        } else if (arguments.size() == 1) {
             setWhole(client, found, value);
         } else {
             setElement(client, found, arguments.get(0), value);
         }
         if (found.isEmpty()) {
-            reportCreated(arguments.size() > 1 ? "dict" : FLAGS.contains(value) ? "event" : "value");
+            reportCreated(arguments.size() > 1 ? "dict" : !isExact && FLAGS.contains(value) ? "event" : "value");
         }
         return print("", Map.of("name", name));
     }

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
 class DumpAndLoadTest {
@@ -107,8 +108,11 @@ class DumpAndLoadTest {
             return;
         }
         String name = kind.name().replace("KIND_", "").toLowerCase(Locale.ROOT);
-        String parameters = Map.of("value", "'typecode':'O'", "array", "'typecode':'b','length':'1101'").getOrDefault(name, "");
-        String heading = "{'object':'%s/a','parameters':{'%s':{%s}}}\n".formatted(kind, name, parameters).replace('\'', '"');
+        String parameters = Map.of("value", "'typecode':'O'", "array", "'typecode':'b','length':'1101'")
+                .getOrDefault(name, "");
+        String heading = "{'object':'%s/a','parameters':{'%s':{%s}}}\n"
+                .formatted(kind, name, parameters)
+                .replace('\'', '"');
         String line = switch (contents.get().shape) {
             case MAP -> "{\"key\":\"k\",\"value\":\"a text of more than 16 bytes\"}\n";
             case SET, SEQUENCE, SINGLE -> "{\"value\":\"a text of more than 16 bytes\"}\n";
@@ -154,6 +158,28 @@ class DumpAndLoadTest {
         run("quota set tight/ --bytes 100B");
         assertThat(load(repeated, " --merge").errors()).isEmpty();
         assertThat(load(repeated, " --replace").errors()).contains("Nothing was loaded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"null", "true", "\"1\"", "{\"$tuple\":[{\"$bytes\":\"/w==\"}]}", "{\"$object\":\"exact/l\"}"})
+    void exactValue_returnsAsItWasSet(String json) {
+        client.list("exact/l").add(0);
+        for (String place : List.of("exact/v", "exact/l 0", "exact/d 1", "exact/d \"1\"")) {
+            assertThat(run("set --exact " + place + " " + json).code()).isZero();
+            assertThat(run("get --exact " + place)).isEqualTo(new Result(0, json + "\n", ""));
+        }
+        assertThat(run("get --exact exact/d").out())
+                .isEqualTo("{\"$map\":[{\"key\":1,\"value\":%s},{\"key\":\"1\",\"value\":%s}]}\n", json, json);
+    }
+
+    @Test
+    void wrongExactValue_changesNothing() {
+        assertThat(run("set --exact wrong k {\"$date\":1}").errors()).contains("is not a type");
+        assertThat(run("set --exact wrong 1 2 --sorted").errors()).contains("must be a text");
+        assertThat(client.objects("wrong")).isEmpty();
+        client.list("whole").add(1);
+        assertThat(run("set --exact whole 2").errors()).contains("add a KEY");
     }
 
     @Test
