@@ -714,6 +714,7 @@
                   <configuration>
                     <compilerArgs>
                       <arg>-Xlint:${lint}</arg>
+                      <arg>-Xdoclint:reference/protected</arg>
                       <arg>-Werror</arg>
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
@@ -979,6 +980,9 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <!-- generated, and of no use outside a node -->
+              <excludePackageNames>io.holdfast.statemachine.log:io.holdfast.statemachine.rows</excludePackageNames>
             </configuration>
             <executions>
               <execution>

@@ -40,7 +40,7 @@ public final class RemovalAudit {
             this.detail = detail;
         }
 
-        /** Returns the request that must follow the command in the {@link Batcher}. */
+        /** Returns the request that must follow the command in its batch. */
         public GatewayRequest.StateRead readAfter(SessionId session, long sequence) {
             Consumer<ReadContext> reader = context -> {
                 Result result = OutcomeLookup.find(context.view(), session, sequence);
