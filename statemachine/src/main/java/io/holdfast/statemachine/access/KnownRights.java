@@ -5,10 +5,14 @@ import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.Right;
 import io.holdfast.statemachine.rows.Basis;
 import io.holdfast.statemachine.rows.HandleRow;
+import io.holdfast.statemachine.store.Tables;
+import io.holdfast.statemachine.store.View;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class KnownRights {
     /** Grants that a search of the policy compares for one unit of work. */
     private static final int GRANTS_PER_UNIT = 32;
+    /** Number of failures, or of answers of the policy, at which they are dropped.  */
+    private static final int MAX_RESULTS = 32_768;
+    /** Number of proofs up to which all are kept. */
+    private static final int ALL_KEPT = 8_192;
+    /** Distance between the containers on a path whose proofs are kept after that. */
+    private static final int STRIDE = 16;
+    /** Number of searches for a handle from which a scan of the session's handles may replace them. */
+    private static final int SINGLE_HANDLES = 1_024;
 
     private final Policy policy;
     private final boolean keeps;
@@ -31,6 +43,12 @@ public final class KnownRights {
     private final Map<Question, Grant> narrowest = new LinkedHashMap<>();
     private final Map<Basis, Boolean> holding = new LinkedHashMap<>();
     private long grantsCompared;
+
+    /** Objects to which the session may have a handle; all of them if {@link #hasAllHandles}. */
+    private final Set<Long> handles = new TreeSet<>();
+
+    private boolean hasAllHandles;
+    private int handlesSearched;
 
     private record Question(long user, Right right, String name) {}
 
@@ -51,6 +69,10 @@ public final class KnownRights {
         this.keeps = keeps;
     }
 
+    boolean keeps() {
+        return keeps;
+    }
+
     /** Returns the units of work for the searches of the policy. The view counts the rows. */
     public long work() {
         return grantsCompared / GRANTS_PER_UNIT;
@@ -59,6 +81,23 @@ public final class KnownRights {
     /** Forgets the missing rights, because a step of a transaction may have given the session a handle. */
     public void forgetFailures() {
         failures.clear();
+    }
+
+    /** Returns false only if the session has no handle to the object. Its scans read fewer rows than the searches. */
+    boolean mayHaveHandle(View view, long session, long object) {
+        if (keeps && !hasAllHandles && ++handlesSearched >= SINGLE_HANDLES && Integer.bitCount(handlesSearched) == 1) {
+            var found = view.scan(Tables.HANDLES, Tables.HANDLES.key(session), handlesSearched / 2);
+            hasAllHandles = found.size() < handlesSearched / 2;
+            if (hasAllHandles) {
+                found.forEach(handle -> handles.add(handle.key().number(1)));
+            }
+        }
+        return !hasAllHandles || handles.contains(object);
+    }
+
+    /** Notes that the session gets a handle. */
+    void addHandle(long object) {
+        handles.add(object);
     }
 
     boolean allows(long user, Right right, String name) {
@@ -82,10 +121,17 @@ public final class KnownRights {
         if (!keeps) {
             return search.get();
         }
+        limit(results);
         return results.computeIfAbsent(key, absent -> {
             grantsCompared += policy.grantCount(user);
             return search.get();
         });
+    }
+
+    private static void limit(Map<?, ?> results) {
+        if (results.size() >= MAX_RESULTS) {
+            results.clear();
+        }
     }
 
     @Nullable
@@ -93,8 +139,9 @@ public final class KnownRights {
         return proofs.get(new Call.Use(object, right));
     }
 
-    void addProof(Right right, long object, Proof proof) {
-        if (keeps) {
+    /** Notes the proof for an object that a search has reached after {@code depth} steps. */
+    void addProof(Right right, long object, Proof proof, int depth) {
+        if (keeps && (proofs.size() < ALL_KEPT || depth == 0 || proof.length() % STRIDE == 0)) {
             proofs.put(new Call.Use(object, right), proof);
         }
     }
@@ -117,6 +164,7 @@ public final class KnownRights {
 
     void addFailure(Right right, long object, int within) {
         if (keeps) {
+            limit(failures);
             failures.merge(new Call.Use(object, right), within, Math::max);
         }
     }

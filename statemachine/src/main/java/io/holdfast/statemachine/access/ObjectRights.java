@@ -114,7 +114,7 @@ public record ObjectRights(Policy policy, View view, Caller caller, KnownRights 
     /** Returns the handle of the caller's session; null if there is none, or if its user was removed. */
     @Nullable
     HandleRow handle(long object) {
-        return policy.user(caller.user()) == null
+        return policy.user(caller.user()) == null || !known.mayHaveHandle(view, caller.session(), object)
                 ? null
                 : view.get(Tables.HANDLES, Tables.HANDLES.key(caller.session(), object));
     }
@@ -124,6 +124,7 @@ public record ObjectRights(Policy policy, View view, Caller caller, KnownRights 
      * creator gets all rights without a basis, or a consumer after all containers were deleted.
      */
     public HandleRow newHandle(long object) {
+        known.addHandle(object);
         ObjectRow row = row(object);
         if (row == null || row.getContainersList().stream().allMatch(container -> row(container) == null)) {
             return HandleRow.getDefaultInstance();
@@ -136,6 +137,7 @@ public record ObjectRights(Policy policy, View view, Caller caller, KnownRights 
 
     /** Returns the bases of a handle that the caller retains: those of its rights to read and to write the object. */
     public List<Basis> basesToRetain(long object) {
+        known.addHandle(object);
         List<Basis> read = bases(Right.RIGHT_READ, object);
         List<Basis> write = bases(Right.RIGHT_WRITE, object);
         return read == null || write == null ? Bases.NEVER : new Bases(this).toStore(read, write);

@@ -33,6 +33,8 @@ final class RightsSearch {
     private final Map<Long, Integer> bottlenecks = new TreeMap<>();
     /** True if a limit has kept the search from some containers. */
     private boolean isCut;
+    /** True while a search for the right to write would have taken the same steps as this one for the right to read. */
+    private boolean isAlsoForWrite;
 
     /**
      * Object that the search has reached.
@@ -45,6 +47,7 @@ final class RightsSearch {
     RightsSearch(ObjectRights rights, Right right, long object) {
         this.rights = rights;
         this.right = right;
+        this.isAlsoForWrite = right == Right.RIGHT_READ && rights.known().keeps();
         this.bases = new Bases(rights);
         open.add(new Step(object, List.of(), null, 0));
         seen.add(object);
@@ -100,7 +103,10 @@ final class RightsSearch {
 
     /** Notes the proofs of all objects from a step back to the first one, and returns that of the first one. */
     private Proof followBack(Step step, Proof proof) {
-        rights.known().addProof(right, step.object(), proof);
+        rights.known().addProof(right, step.object(), proof, step.depth());
+        if (isAlsoForWrite) {
+            rights.known().addProof(Right.RIGHT_WRITE, step.object(), proof, step.depth());
+        }
         Step before = step.before();
         return before == null ? proof : followBack(before, rights.known().extend(proof, step.bases()));
     }
@@ -108,6 +114,7 @@ final class RightsSearch {
     private @Nullable Proof recallOrVisit(Step step, int readsLeft) {
         Proof known = rights.known().proof(right, step.object());
         if (known != null && step.depth() + known.length() <= SEARCHED) {
+            isAlsoForWrite &= known.equals(rights.known().proof(Right.RIGHT_WRITE, step.object()));
             return known;
         }
         if (open.isEmpty() && !isCut) {
@@ -117,6 +124,7 @@ final class RightsSearch {
         if (failsWithin < readsLeft) {
             return visit(step);
         }
+        isAlsoForWrite = false;
         isCut |= failsWithin != Integer.MAX_VALUE;
         return null;
     }
@@ -127,7 +135,10 @@ final class RightsSearch {
             return null;
         }
         String name = ObjectRights.nameOf(row);
-        if (rights.known().allows(rights.caller().user(), right, name)) {
+        long user = rights.caller().user();
+        boolean isGranted = rights.known().allows(user, right, name);
+        isAlsoForWrite = isAlsoForWrite && isGranted == rights.known().allows(user, Right.RIGHT_WRITE, name);
+        if (isGranted) {
             return new Proof(step.object(), name, null, List.of(), 1);
         }
         HandleRow handle = name.isEmpty() ? rights.handle(step.object()) : null;

@@ -24,6 +24,7 @@ class RightsWorkTest {
 
     private final Script script = new Script();
     private final Administrator root = new Administrator(script);
+    private int nested;
 
     @BeforeEach
     void addUsers() {
@@ -35,10 +36,11 @@ class RightsWorkTest {
 
     /** Nests anonymous dicts below the named one, and returns the deepest. */
     private String nest(int depth) {
+        nested++;
         String container = "a/top";
         for (int i = 0; i < depth; i++) {
             script.answer("a create N" + i + " dict");
-            script.answer("a dict.put " + container + " " + depth + " @N" + i);
+            script.answer("a dict.put " + container + " " + nested + " @N" + i);
             script.answer("a drop N" + i);
             container = "N" + i;
         }
@@ -82,6 +84,20 @@ class RightsWorkTest {
         long flat = workToStore("a/flat", references(2, different));
 
         assertThat(workToStore("a/deep", references(60, different)) - flat).isBetween(58L, 1_000L);
+    }
+
+    @Test
+    void referencesWithSeparateContainers_readOneRowForEach_andStillFindHandles() {
+        int paths = 80;
+        int depth = 60;
+        Value.Builder list = Value.newBuilder();
+        for (int i = 0; i < paths; i++) {
+            list.getListBuilder().addElements(script.value("@" + nest(depth)));
+        }
+        script.answer("a create OnlyHandle dict");
+        list.getListBuilder().addElements(script.value("@OnlyHandle"));
+
+        assertThat(workToStore("a/deep", list.build())).isBetween((long) paths * depth, 2L * paths * depth);
     }
 
     @Test
