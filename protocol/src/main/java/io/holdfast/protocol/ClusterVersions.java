@@ -109,6 +109,9 @@ public final class ClusterVersions {
     /** Bound entries can pass from a lost session to the next one of its client. */
     public static final int KEPT_ENTRIES = 9;
 
+    /** Version from which users take turns while timers are late. */
+    public static final int FAIR_TIMERS = 9;
+
     /** Highest version that this release supports. */
     public static final int LATEST = FAIR_HISTORY;
 

@@ -102,7 +102,7 @@ public final class Kernel implements AutoCloseable {
 
     /** Answers a query from the state of the context, if the caller has the right. */
     public Answer answer(ReadContext context, Query query, Caller caller) {
-        return queries.answer(context, query, caller);
+        return applier.readFor(caller.user(), () -> queries.answer(context, query, caller));
     }
 
     /** Answers a query from the state of some committed entry, which may not be the last. */

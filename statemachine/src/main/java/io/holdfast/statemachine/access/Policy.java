@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ public final class Policy {
             Grant.newBuilder().setRight(Right.RIGHT_ADMIN).setPrefix(true).build();
 
     private final AccessRules rules;
-    private final Map<Long, User> byId = new TreeMap<>();
+    private final NavigableMap<Long, User> byId = new TreeMap<>();
     private final Map<String, User> byName = new TreeMap<>();
     private final Map<String, User> byCertificate = new TreeMap<>();
     private final Map<String, Role> roles = new TreeMap<>();
@@ -64,6 +65,12 @@ public final class Policy {
     /** Returns the user with that id; null if there is none. */
     public @Nullable User user(long id) {
         return byId.get(id);
+    }
+
+    /** Returns the next id of a user, or the first one after the last. There must be a user. */
+    public long userAfter(long id) {
+        Long next = byId.higherKey(id);
+        return next != null ? next : byId.firstKey();
     }
 
     /** Returns the user with that name; null if there is none. */

@@ -147,6 +147,7 @@ final class DeferredWork {
             context.access().settle();
             context.usage().settle(); // the next part may depend on a quota
             context.events().seal();
+            context.rows().actFor(0);
             turns += i == 0 || share >= WorkBudget.LEAST_SHARE ? 1 : 0;
         }
         boolean isAtEnd = turns == rows.size() && turns < MAX_ROWS_PER_ENTRY;

@@ -2,7 +2,6 @@
 package io.holdfast.statemachine.core;
 
 import io.holdfast.protocol.ClusterVersions;
-import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Command;
@@ -23,10 +22,7 @@ import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.log.UserRequest;
 import io.holdfast.statemachine.rows.MetaRow;
-import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.SessionRow;
-import io.holdfast.statemachine.rows.WaiterRow;
-import io.holdfast.statemachine.store.KeyLocks;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
@@ -59,6 +55,7 @@ public final class EntryApplier {
     private final Backlog backlog;
     private final Migration migration;
     private final History history;
+    private final DueTimers timers;
 
     private volatile MetaRow meta;
     private volatile HistoryState historyState;
@@ -70,6 +67,7 @@ public final class EntryApplier {
         this.backlog = new Backlog(context, context.usage(), this::apply);
         this.migration = new Migration(context);
         this.history = new History(context, context.feeds());
+        this.timers = new DueTimers(context);
         this.meta = meta(rows);
         context.access().load();
         context.usage().quotas().load();
@@ -114,6 +112,16 @@ public final class EntryApplier {
         return rows.work();
     }
 
+    /** Answers a query between two items, with the user's share of the cache. */
+    public <T> T readFor(long user, Supplier<T> query) {
+        rows.actFor(user);
+        try {
+            return query.get();
+        } finally {
+            rows.actFor(0);
+        }
+    }
+
     /** Copies the current rows; see {@link Rows#copy}. */
     public Supplier<View> copyRows(StoreReader snapshot) {
         return rows.copy(snapshot);
@@ -155,8 +163,7 @@ public final class EntryApplier {
         if (!context.isMigrating()) { // until then, the work of a read may differ between replicas
             migrationWork += context.usage().resumeCount(context.budget().migration());
         }
-        context.limitWork(context.budget().timers());
-        fireTimers();
+        timers.fire();
         context.deferred().resume();
         context.limitWork(context.budget().deferred());
         context.access().resume();
@@ -232,6 +239,7 @@ public final class EntryApplier {
         context.access().settle();
         context.feeds().settle();
         context.events().seal();
+        rows.actFor(0);
     }
 
     private void apply(SessionCommand item) {
@@ -242,6 +250,7 @@ public final class EntryApplier {
             context.result().addCompletion(session, command.getSequence(), sessionEnded(session));
             return;
         }
+        rows.actFor(row.getUser());
         if (!context.replies().admit(session, row, command)) {
             return;
         }
@@ -358,65 +367,5 @@ public final class EntryApplier {
     private void end(long session, SessionEnded.Reason reason, List<Long> keptTags) {
         SessionId ending = new SessionId(session);
         context.attempt("end " + ending, () -> context.deferred().sessionEnds().begin(ending, reason, keptTags));
-    }
-
-    private void fireTimers() {
-        Timers timers = context.timers();
-        boolean fired = false;
-        for (var due = timers.due(); !due.isEmpty(); due = timers.due()) {
-            for (Timers.Due timer : due) {
-                if (fired && !context.mayContinue()) {
-                    return; // a later entry fires the rest
-                }
-                if (timers.isArmed(timer)) { // a timer that fired before may have disarmed it
-                    fire(timer);
-                    fired = true;
-                }
-            }
-        }
-    }
-
-    private void fire(Timers.Due timer) {
-        context.nextRevision();
-        String task = "timer of " + timer.object() + " with ticket " + timer.ticket();
-        if (!context.attempt(task, () -> expire(timer))) {
-            context.timers().disarm(timer.deadline(), timer.object(), timer.ticket());
-            if (timer.ticket() == ObjectExpiry.TICKET) {
-                context.objects().expiry().clearDeadline(timer.object());
-            } else if (timer.ticket() != 0) {
-                context.waiters().clearTimeout(timer.object(), timer.ticket());
-            }
-        }
-        context.events().seal();
-    }
-
-    private void expire(Timers.Due timer) {
-        ObjectId object = timer.object();
-        if (timer.ticket() == 0) {
-            context.timers().disarm(timer.deadline(), object, 0);
-            ObjectRow home = ObjectRegistry.findHome(rows, object);
-            if (home != null) {
-                context.machine(home.getKind()).onTimer(context, object);
-            } else if (KeyLocks.find(rows, object.value()) == null) { // a sweep removes the keys of a deleted table
-                throw new IllegalStateException("the deleted " + object + " has a timer");
-            }
-        } else if (timer.ticket() == ObjectExpiry.TICKET) {
-            context.objects().expiry().onTimer(object);
-        } else {
-            WaiterRow waiter = rows.get(Tables.WAITERS, Waiter.key(object, timer.ticket()));
-            if (waiter != null) {
-                context.waiters().end(new Waiter(object, timer.ticket(), waiter), Waiter.End.TIMED_OUT);
-            } else {
-                expirePart(timer);
-            }
-        }
-    }
-
-    private void expirePart(Timers.Due timer) {
-        context.timers().disarm(timer.deadline(), timer.object(), timer.ticket());
-        ObjectRow object = ObjectRegistry.find(rows, timer.object());
-        if (object != null) { // otherwise a sweep removes the part
-            context.machine(object.getKind()).onTimer(context, timer.object(), timer.ticket());
-        }
     }
 }

@@ -82,6 +82,7 @@ final class SessionTeardown {
         if (end == null) {
             return;
         }
+        context.rows().actFor(Sessions.userOf(context.rows(), session.value()));
         context.nextRevision();
         if (context.isOfFirstRelease()) {
             endWaitsBackwards(session);

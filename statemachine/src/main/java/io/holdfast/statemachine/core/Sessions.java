@@ -10,6 +10,7 @@ import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.rows.HoldingRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.function.UnaryOperator;
@@ -161,5 +162,11 @@ public final class Sessions {
             context.rows()
                     .upsert(Tables.SESSIONS, key, change.apply(row.toBuilder()).build());
         }
+    }
+
+    /** Returns the user of a session, without counting work; {@link Rows#user} if there is no such session. */
+    static long userOf(Rows rows, long session) {
+        SessionRow row = rows.uncounted(() -> rows.get(Tables.SESSIONS, Tables.SESSIONS.key(session)));
+        return row == null ? rows.user() : row.getUser();
     }
 }

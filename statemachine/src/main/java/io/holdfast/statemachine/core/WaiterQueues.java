@@ -154,7 +154,7 @@ public final class WaiterQueues {
                 .build();
         rows.insert(Tables.PARKED, Tables.PARKED.key(row.getSession(), row.getSequence()), parked);
         if (row.getDeadline() != 0) {
-            context.timers().arm(row.getDeadline(), object, ticket);
+            context.timers().arm(row.getDeadline(), object, ticket, row.getSession());
         }
         if (row.getCertain()) {
             OwnerWaitRow wait =

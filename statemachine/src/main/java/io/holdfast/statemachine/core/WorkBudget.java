@@ -66,6 +66,11 @@ final class WorkBudget {
         return units * 3 / 10;
     }
 
+    /** Returns the further units with which users take turns, if timers are left. */
+    long turnsOfTimers() {
+        return units / 10;
+    }
+
     /** Returns the total work up to which waits and ends of sessions of earlier entries continue. */
     long deferred() {
         return units * 6 / 10;

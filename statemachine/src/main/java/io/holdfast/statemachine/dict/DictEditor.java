@@ -14,7 +14,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
 import io.holdfast.statemachine.core.Contents;
-import io.holdfast.statemachine.core.SweepProgress;
 import io.holdfast.statemachine.core.Timers;
 import io.holdfast.statemachine.rows.DictEntryRow;
 import io.holdfast.statemachine.rows.DictExpiryRow;
@@ -359,32 +358,6 @@ final class DictEditor {
             context.timers().arm(deadline, object, 0);
         }
         write(dict.toBuilder().setAlarm(deadline).build());
-    }
-
-    /**
-     * Removes rows of contents that no dict has any more, table by table, because a scan finds a row faster than a read
-     * does.
-     */
-    static SweepProgress sweep(ApplyContext context, long contents, @Nullable Key from, int limit) {
-        Key order = DictTables.DICT_ORDER.key(contents);
-        Key place = from == null ? order : from;
-        Key expiries = DictTables.DICT_EXPIRIES.key(contents);
-        if (place.startsWith(order)) {
-            SweepProgress swept = context.sweeps().remove(DictTables.DICT_ORDER, contents, from, limit, row -> {});
-            return swept.orThen(expiries);
-        }
-        Key entries = DictTables.DICT_ENTRIES.key(contents);
-        if (place.startsWith(expiries)) {
-            SweepProgress swept = context.sweeps().remove(DictTables.DICT_EXPIRIES, contents, from, limit, row -> {});
-            return swept.orThen(entries);
-        }
-        return context.sweeps()
-                .remove(
-                        DictTables.DICT_ENTRIES,
-                        contents,
-                        from,
-                        limit,
-                        row -> context.references().releaseAll(row.getValue()));
     }
 
     private void write(DictRow row) {

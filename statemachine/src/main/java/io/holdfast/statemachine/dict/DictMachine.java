@@ -322,11 +322,37 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     @Override
     public SweepProgress sweep(ApplyContext context, Contents contents, long number, @Nullable Key from, int limit) {
         return switch (contents) {
-            case DICT -> DictEditor.sweep(context, number, from, limit);
+            case DICT -> sweepEntries(context, number, from, limit);
             case DICT_BINDINGS -> context.sweeps().remove(DictBindings.DICT_BINDINGS, number, from, limit, row -> {});
             case DICT_HOLDERS -> context.sweeps().removeHolders(DictBindings.DICT_HOLDERS, number, from, limit);
             default -> throw new IllegalArgumentException("a dict has no " + contents);
         };
+    }
+
+    /**
+     * Removes rows of contents that no dict has any more, table by table, because a scan finds a row faster than a read
+     * does.
+     */
+    private static SweepProgress sweepEntries(ApplyContext context, long contents, @Nullable Key from, int limit) {
+        Key order = DictTables.DICT_ORDER.key(contents);
+        Key place = from == null ? order : from;
+        Key expiries = DictTables.DICT_EXPIRIES.key(contents);
+        if (place.startsWith(order)) {
+            SweepProgress swept = context.sweeps().remove(DictTables.DICT_ORDER, contents, from, limit, row -> {});
+            return swept.orThen(expiries);
+        }
+        Key entries = DictTables.DICT_ENTRIES.key(contents);
+        if (place.startsWith(expiries)) {
+            SweepProgress swept = context.sweeps().remove(DictTables.DICT_EXPIRIES, contents, from, limit, row -> {});
+            return swept.orThen(entries);
+        }
+        return context.sweeps()
+                .remove(
+                        DictTables.DICT_ENTRIES,
+                        contents,
+                        from,
+                        limit,
+                        row -> context.references().releaseAll(row.getValue()));
     }
 
     /** Answers a query for a dict. */

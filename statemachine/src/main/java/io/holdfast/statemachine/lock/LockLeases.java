@@ -28,7 +28,7 @@ final class LockLeases {
         }
         LockRow unlimited = remove(context, object, held);
         long until = context.timers().deadlineIn(nanos);
-        context.timers().arm(until, object, 0);
+        context.timers().arm(until, object, 0, held.getSession());
         return unlimited.toBuilder().setLeaseUntil(until).build();
     }
 

@@ -173,7 +173,7 @@ final class ReadGrants {
         if (lease != 0) {
             disarm(context, object, grant);
             changed.setLeaseUntil(context.timers().deadlineIn(lease));
-            context.timers().arm(changed.getLeaseUntil(), object, grant.getToken());
+            context.timers().arm(changed.getLeaseUntil(), object, grant.getToken(), grant.getSession());
         }
         context.rows()
                 .upsert(

@@ -2,12 +2,17 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of decoded rows, least recently used first out. The number of rows and the sum of their weights are limited.
+ * Cache of decoded rows. The number of rows and the sum of their weights are limited. A row counts for the user that
+ * has loaded or written it last. In a full cache, the user with the largest share loses its least recently used row.
  * The cache never changes a result.
  */
 final class RowCache {
@@ -16,12 +21,57 @@ final class RowCache {
     /** A row is not cached if it is heavier than the limit divided by this number: it would evict too many others. */
     private static final int MAX_SHARE = 3;
 
-    private final LinkedHashMap<Key, Entry> rows = new LinkedHashMap<>(1024, 0.75f, true);
+    private final Map<Key, Entry> rows = new LinkedHashMap<>();
+    private final Map<Long, Share> shares = new TreeMap<>();
+    private final NavigableSet<Share> bySize =
+            new TreeSet<>(Comparator.comparingDouble(this::fraction).thenComparingLong(share -> share.user));
     private final long maxWeight;
     private final int maxRows;
     private long weight;
 
-    private record Entry(MessageLite row, long weight) {}
+    /** Node of a ring. A map for each user would keep its greatest capacity, and need a second search for each read. */
+    private static class Link {
+        Link older = this;
+        Link newer = this;
+
+        void unlink() {
+            older.newer = newer;
+            newer.older = older;
+        }
+
+        void moveBefore(Link end) {
+            unlink();
+            older = end.older;
+            newer = end;
+            older.newer = this;
+            end.older = this;
+        }
+    }
+
+    /** Beginning and end of the ring with the rows of one user. */
+    private static final class Share extends Link {
+        final long user;
+        long weight;
+        int rows;
+
+        Share(long user) {
+            this.user = user;
+        }
+    }
+
+    private static final class Entry extends Link {
+        final Key key;
+        final MessageLite row;
+        final long weight;
+        final Share share;
+
+        Entry(Key key, MessageLite row, long weight, Share share) {
+            this.key = key;
+            this.row = row;
+            this.weight = weight;
+            this.share = share;
+        }
+    }
 
     RowCache(long maxWeight, int maxRows) {
         this.maxRows = maxRows;
@@ -31,7 +81,11 @@ final class RowCache {
     @Nullable
     MessageLite get(Key key) {
         Entry entry = rows.get(key);
-        return entry == null ? null : entry.row();
+        if (entry == null) {
+            return null;
+        }
+        entry.moveBefore(entry.share);
+        return entry.row;
     }
 
     /**
@@ -39,17 +93,22 @@ final class RowCache {
      *
      * @param rowWeight approximate number of bytes that the row and its key take on the heap
      */
-    void put(Key key, MessageLite row, long rowWeight) {
+    void put(Key key, MessageLite row, long rowWeight, long user) {
         if (rowWeight > maxWeight / MAX_SHARE) {
             remove(key);
             return;
         }
-        Entry entry = new Entry(row, OVERHEAD_BYTES + rowWeight);
-        forget(rows.put(key, entry));
-        weight += entry.weight();
+        Entry entry = new Entry(key, row, OVERHEAD_BYTES + rowWeight, shares.computeIfAbsent(user, Share::new));
+        entry.moveBefore(entry.share);
+        Entry before = rows.put(key, entry);
+        if (before != null && before.share.user == user && before.weight == entry.weight) {
+            before.unlink(); // most writes change no size
+            return;
+        }
+        count(entry, +1);
+        forget(before);
         while (weight > maxWeight || rows.size() > maxRows) {
-            Map.Entry<Key, Entry> eldest = rows.entrySet().iterator().next();
-            remove(eldest.getKey());
+            remove(((Entry) bySize.last().newer).key);
         }
     }
 
@@ -59,7 +118,26 @@ final class RowCache {
 
     private void forget(@Nullable Entry entry) {
         if (entry != null) {
-            weight -= entry.weight();
+            entry.unlink();
+            count(entry, -1);
         }
+    }
+
+    private void count(Entry entry, int sign) {
+        Share share = entry.share;
+        bySize.remove(share);
+        share.rows += sign;
+        share.weight += sign * entry.weight;
+        weight += sign * entry.weight;
+        if (share.rows == 0) {
+            shares.remove(share.user);
+        } else {
+            bySize.add(share);
+        }
+    }
+
+    /** Returns the greater of the fractions that a share has of the two limits. */
+    private double fraction(Share share) {
+        return Math.max((double) share.weight / maxWeight, (double) share.rows / maxRows);
     }
 }

@@ -44,6 +44,7 @@ public final class Rows implements View {
     private int version = ClusterVersions.FIRST;
     private boolean isOfFirstRelease;
     private long work;
+    private long user;
     private List<Table<?>> unsized = List.of();
 
     /** Tables whose changes {@link #replacements} reports, by their numbers. */
@@ -105,6 +106,16 @@ public final class Rows implements View {
     /** Notes whether the first release wrote the entry that begins. */
     public void setOfFirstRelease(boolean isFirst) {
         isOfFirstRelease = isFirst;
+    }
+
+    /** Returns the user whose command, query, timer or end of a session runs; 0 for none. */
+    public long user() {
+        return user;
+    }
+
+    /** Sets the {@link #user}, for whom rows enter the cache and timers are armed. */
+    public void actFor(long id) {
+        user = id;
     }
 
     /** Sets the cluster version. Tables of later versions cannot be written. */
@@ -200,7 +211,7 @@ public final class Rows implements View {
         }
         R row = table.parse(bytes);
         if (isKept && table.buffering != Buffering.UNCACHED) {
-            cache.put(key, row, table.weight().heapBytes(row, key.length() + bytes.length));
+            cache.put(key, row, table.weight().heapBytes(row, key.length() + bytes.length), user);
         }
         return row;
     }
@@ -388,7 +399,7 @@ public final class Rows implements View {
         Store.Change compact = change.compact();
         boolean isLeftToBuffer = change.isNew() && compact.row != null; // most new rows are removed soon
         if (!isLeftToBuffer && !change.is(Buffering.UNCACHED)) {
-            cache.put(change.key, row, change.weight());
+            cache.put(change.key, row, change.weight(), change.user);
         }
         return compact;
     }
@@ -404,6 +415,7 @@ public final class Rows implements View {
     /** @param known the current row; null if the caller does not have it */
     private void change(Store.Change change, @Nullable MessageLite known) {
         Key key = change.key;
+        change.user = user;
         work += CHANGE_WORK;
         Table<?> table = watched[key.table()];
         if (table != null) {

@@ -33,6 +33,8 @@ public interface Store extends StoreReader {
 
         /** Result of {@link #weight}; 0 before its first call. */
         private int weight;
+        /** User for whom the row is written. */
+        long user;
 
         /** Creates the change of a row that may exist. A null value removes the row. */
         public Change(byte[] key, byte @Nullable [] value) {
@@ -90,7 +92,9 @@ public interface Store extends StoreReader {
 
         /** Returns the net effect of an earlier change and this one. Only the earlier one refers to the store. */
         Change after(Change earlier) {
-            return new Change(key, table, row, value, earlier.isNew);
+            Change net = new Change(key, table, row, value, earlier.isNew);
+            net.user = user;
+            return net;
         }
 
         /** Returns this change in the form in which a buffer may keep it. */

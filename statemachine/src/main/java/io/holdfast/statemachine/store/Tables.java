@@ -144,6 +144,10 @@ public final class Tables {
     public static final Table<RevocationRow> REVOCATION =
             table(45, "REVOCATION", RevocationRow.parser(), ClusterVersions.ACCESS_CONTROL);
 
+    /** Timers that have a user: {@code user | deadline | object | ticket -> TimerRow}, which is empty. */
+    public static final Table<TimerRow> USER_TIMERS =
+            table(46, "USER_TIMERS", TimerRow.parser(), ClusterVersions.FAIR_TIMERS);
+
     /** Usage of an object or of its contents: {@code object or contents | part -> ChargeRow}. */
     public static final Table<ChargeRow> CHARGES = table(60, "CHARGES", ChargeRow.parser(), ClusterVersions.QUOTAS);
     /** Groups of anonymous objects that count under the same name: {@code object -> UsageGroupRow}. */

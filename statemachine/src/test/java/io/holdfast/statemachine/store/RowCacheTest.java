@@ -16,12 +16,12 @@ class RowCacheTest {
     @Test
     void rowsThatWereUsedLeast_makePlace() {
         for (int i = 0; i < 9; i++) {
-            cache.put(key(i), row(i), ROW_BYTES);
+            cache.put(key(i), row(i), ROW_BYTES, 0);
         }
         assertThat(cached(9)).hasSize(9);
         cache.get(key(0));
-        cache.put(key(9), row(9), ROW_BYTES);
-        cache.put(key(10), row(10), ROW_BYTES);
+        cache.put(key(9), row(9), ROW_BYTES, 0);
+        cache.put(key(10), row(10), ROW_BYTES, 0);
         assertThat(cached(11)).hasSizeLessThan(11).contains(0, 10).doesNotContain(1);
         assertThat(cache.get(key(0))).isEqualTo(row(0));
     }
@@ -29,13 +29,13 @@ class RowCacheTest {
     @Test
     void rowThatIsReplacedOrRemoved_isNotCountedAnyMore() {
         for (int i = 0; i < 1_000; i++) {
-            cache.put(key(1), row(i), ROW_BYTES);
-            cache.put(key(2), row(i), ROW_BYTES);
+            cache.put(key(1), row(i), ROW_BYTES, 0);
+            cache.put(key(2), row(i), ROW_BYTES, 0);
             cache.remove(key(2));
             cache.remove(key(3));
         }
         for (int i = 3; i < 10; i++) {
-            cache.put(key(i), row(i), ROW_BYTES);
+            cache.put(key(i), row(i), ROW_BYTES, 0);
         }
         assertThat(cache.get(key(1))).isEqualTo(row(999));
         assertThat(cache.get(key(2))).isNull();
@@ -44,10 +44,10 @@ class RowCacheTest {
 
     @Test
     void rowLargerThanTheCache_isNotCached() {
-        cache.put(key(1), row(1), ROW_BYTES);
-        cache.put(key(2), row(2), 11 * ROW_BYTES);
+        cache.put(key(1), row(1), ROW_BYTES, 0);
+        cache.put(key(2), row(2), 11 * ROW_BYTES, 0);
         assertThat(cache.get(key(2))).isNull();
-        cache.put(key(3), row(3), ROW_BYTES);
+        cache.put(key(3), row(3), ROW_BYTES, 0);
         assertThat(cache.get(key(3))).isEqualTo(row(3));
     }
 
@@ -55,10 +55,22 @@ class RowCacheTest {
     void smallRows_areLimitedByTheirNumber() {
         RowCache large = new RowCache(Long.MAX_VALUE, StoreMemory.DEFAULT.cacheRows());
         for (int i = 0; i <= StoreMemory.DEFAULT.cacheRows(); i++) {
-            large.put(key(i), row(i), 1);
+            large.put(key(i), row(i), 1, 0);
         }
         assertThat(large.get(key(0))).isNull();
         assertThat(large.get(key(1))).isEqualTo(row(1));
+    }
+
+    @Test
+    void fullCache_evictsRowsOfItsLargestUser() {
+        for (int i = 0; i < 100; i++) {
+            cache.put(key(i), row(i), ROW_BYTES, i < 3 ? 1 : 2);
+        }
+        assertThat(cached(100)).containsExactly(0, 1, 2, 94, 95, 96, 97, 98, 99);
+
+        cache.put(key(0), row(0), ROW_BYTES, 2);
+        cache.put(key(3), row(3), ROW_BYTES, 3);
+        assertThat(cached(100)).containsExactly(0, 1, 2, 3, 95, 96, 97, 98, 99);
     }
 
     private List<Integer> cached(int keys) {

@@ -76,9 +76,9 @@ final class BugsOfCore {
                         "timers fire out of order",
                         Set.of(Invariant.TIMERS, Invariant.NO_LOST_WAKE_UP),
                         "core/Timers.java",
-                        "return rows.stream().map(row -> timer(row.key())).toList();",
+                        "return rows.stream().map(row -> timer(row.key(), 0, row.row().getUser())).toList();",
                         """
-                        return rows.stream().map(row -> timer(row.key()))
+                        return rows.stream().map(row -> timer(row.key(), 0, row.row().getUser()))
                             .sorted(java.util.Comparator.comparingLong(Due::deadline).reversed()).toList();
                         """),
                 SeededBug.of(
@@ -90,7 +90,7 @@ final class BugsOfCore {
                 SeededBug.of(
                         "a timer fires after another one has disarmed it",
                         Invariant.NO_FAULT,
-                        "core/EntryApplier.java",
+                        "core/DueTimers.java",
                         "if (timers.isArmed(timer)) {",
                         "if (true) {"),
                 SeededBug.of(

@@ -101,10 +101,7 @@ final class BugsOfDeferredWork {
                         "rows.forgetWorkSince(0);",
                         ""),
                 notBounded(
-                        "timers fire",
-                        "core/EntryApplier.java",
-                        "if (fired && !context.mayContinue()) {",
-                        "if (false) {"),
+                        "timers fire", "core/DueTimers.java", "if (fired && !context.mayContinue()) {", "if (false) {"),
                 notBounded(
                         "a session ends",
                         "core/SessionTeardown.java",

@@ -241,6 +241,7 @@ public final class RareOperations {
         long lock = open("rare/lock", "lock { lock_delay_nanos: 1 on_deadlock: ON_DEADLOCK_REFUSE }");
         log.request(0, "access { enable: true }"); // ends the waits of the world, whose sessions have no user
         share(log.open(ann));
+        lateTimers(log.open(ann), log.open(root));
         loseRight(root, log.open(ann), lock);
         log.request(root, "access { revoke_token: " + token + " }");
         log.request(root, "access { remove_role: 'admins' }");
@@ -262,6 +263,15 @@ public final class RareOperations {
                 worker,
                 queue + " nack { ids: " + firstId(done(worker, queue + " get { max: 1 deliver: true } }")) + " } }");
         done(worker, "queue { object: " + dead + " get { max: 1 } }");
+    }
+
+    /** Lets more waits time out than one entry has work for, so that their users take turns. */
+    private void lateTimers(long worker, long other) {
+        long event = opened(worker, "open { name: 'rare/late' parameters { event {} } }");
+        for (int i = 0; i < 12; i++) {
+            log.send(i < 10 ? worker : other, "event { object: " + event + " wait { timeout_nanos: 1 } }");
+        }
+        log.tick(1);
     }
 
     private static long firstId(Reply taken) {

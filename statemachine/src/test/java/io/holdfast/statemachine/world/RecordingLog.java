@@ -106,6 +106,12 @@ final class RecordingLog {
         apply("close { session: " + session + " kept_tags: " + keptTag + " }");
     }
 
+    /** Advances the log time, and fires all timers that are due. */
+    void tick(long nanos) {
+        append(emptyEntry().setTimeNanos(kernel.logTime() + nanos).build());
+        finishWork();
+    }
+
     /** Runs a garbage collection to its end. */
     void collect() {
         apply("collect { rows_an_entry: 100 }");
