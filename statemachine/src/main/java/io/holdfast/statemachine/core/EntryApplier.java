@@ -114,11 +114,12 @@ public final class EntryApplier {
 
     /** Answers a query between two items, with the user's share of the cache. */
     public <T> T readFor(long user, Supplier<T> query) {
+        long before = rows.user();
         rows.actFor(user);
         try {
             return query.get();
         } finally {
-            rows.actFor(0);
+            rows.actFor(before); // only the leader answers, so a query must not affect whose timers are armed
         }
     }
 
@@ -155,6 +156,7 @@ public final class EntryApplier {
         LogEntryParser.checkItems(index, entry);
         listener.onCommitted();
         rows.forgetWorkSince(0); // the leader reads rows between entries, for its gateway
+        rows.actFor(0); // as after a restart
         long now = Math.max(meta.getLogTime(), entry.getTimeNanos());
         context.begin(index, term, now, meta, WorkBudget.of(entry, meta));
         context.events().seal();
