@@ -2,16 +2,14 @@
 """Decides whether a registered function always returns one stored object, which the cluster can then replace.
 
 Only calls can prove that, but the standard manager makes none at its start, and `lambda: jobs.pop()` would lose a job.
-So the bytecode, and then a trial in a forked child, try to disprove it first.
+So the bytecode, and then a trial in a forked child, try to disprove it first. In doubt, the start makes the calls.
 """
 
 from __future__ import annotations
 
 import contextlib
-import dis
+import functools
 import gc
-import inspect
-import itertools
 import logging
 import multiprocessing
 import os
@@ -22,75 +20,75 @@ import threading
 from collections.abc import Callable, Collection
 from typing import Any
 
+from holdfast._core import threads
+from holdfast.managers import _bytecode
+
 _TRIAL_SECONDS = 10
 _EFFECTS = re.compile(r"os\.(?!listdir|scandir|walk)|(socket|subprocess|shutil|sqlite3)\.|builtins\.input")
 """Audit events with an effect outside the process, which the trial must not repeat."""
-_NEW_VALUES = ("LOAD_CONST", "LOAD_SMALL_INT", "BUILD_", "FORMAT_", "COMPARE_OP")
-
-
-def _may_return_stored(function: Any) -> bool:
-    """Returns false for a class, and for a function that needs arguments or returns only literals. Calls nothing."""
-    try:
-        inspect.signature(function).bind()
-    except (TypeError, ValueError):
-        return False
-    if not (inspect.isfunction(function) or inspect.ismethod(function)):
-        return not isinstance(function, type)
-    return any(
-        each.opname == "RETURN_VALUE" and (each.is_jump_target or not before.opname.startswith(_NEW_VALUES))
-        for before, each in itertools.pairwise(dis.get_instructions(function))
-    )
+_IDLE_THREADS = ("holdfast-session", "holdfast-anchor", "holdfast-gc")
+"""Threads that end no wait of the program."""
 
 
 def stored_objects(functions: dict[str, Any], types: Collection[type]) -> dict[str, Any] | None:
     """Returns the object of one of the types that each function always returns; None if any has none."""
-
-    def call() -> dict[str, Any] | None:
-        found = {}
-        try:
-            for typeid, function in functions.items():
-                found[typeid] = function()
-                if type(found[typeid]) not in types or function() is not found[typeid]:
-                    return None
-        except Exception:  # it may need the initializer; otherwise its caller gets the error
+    rest, found = list(functions.values()), []
+    if not all(map(_bytecode.may_return_stored, rest)):
+        return None
+    while rest:
+        if not (allowed := len(rest) if all(map(_bytecode.only_reads, rest)) else _trial(rest, types)):
             return None
-        return found
-
-    if not all(map(_may_return_stored, functions.values())):
-        return None
-    if not all(map(_only_reads, functions.values())) and (not hasattr(os, "fork") or _fails_trial(call, types)):
-        return None
-    return call()
+        for _ in range(allowed):
+            found.append(_stored(rest.pop(0), types))
+            if type(found[-1]) not in types:
+                return None
+    return dict(zip(functions, found, strict=True))
 
 
-def _only_reads(function: Any) -> bool:
-    return inspect.isfunction(function) and not any(
-        each.opname.startswith(("CALL", "STORE", "DELETE")) for each in dis.get_instructions(function)
-    )
+def _stored(function: Any, types: Collection[type]) -> Any:
+    """Returns the object of two calls; None if the first has no result, and False if they have other results."""
+    first = None
+    try:
+        if type(first := function()) in types and function() is first:
+            return first
+    except Exception:
+        pass  # it may need the initializer; otherwise its caller gets the error
+    return None if first is None else False
 
 
-def _fails_trial(call: Callable[[], object], types: Collection[type]) -> bool:
-    """Returns whether the call returns None in a child. A trial that cannot finish proves nothing."""
-    is_alone = sum(not each.name.startswith("holdfast-") for each in threading.enumerate()) == 1
+def _trial(functions: list[Any], types: Collection[type]) -> int:
+    """Returns 0 if a child disproves a function. Otherwise returns the number of functions that it has begun."""
+    if not hasattr(os, "fork"):
+        return 0
+    is_alone = not threads.green() and sum(each.name not in _IDLE_THREADS for each in threading.enumerate()) == 1
     reader, writer = multiprocessing.Pipe(duplex=False)
 
-    def end(fails: bool) -> None:
+    def end(disproved: bool) -> None:
         sys.setprofile(None)
-        writer.send(fails)
+        if disproved:
+            writer.send(0)
         os._exit(0)
 
     with reader, writer:
         if not (child := os.fork()):
             try:
-                _confine(end, call, types, is_alone)
-                end(call() is None)
+                _confine(end)
+                for begun, function in enumerate(functions, 1):
+                    writer.send(begun)
+                    sys.setprofile(profiler := _Profiler(end, types, is_alone))
+                    found = _stored(function, types)
+                    sys.setprofile(None)
+                    if type(found) not in types:
+                        end(found is False or not profiler.needs_parent)
             finally:
                 os._exit(0)
+        begun = 1
         try:
             writer.close()
-            return bool(reader.poll(_TRIAL_SECONDS) and reader.recv())
-        except EOFError:
-            return False
+            with contextlib.suppress(EOFError):
+                while reader.poll(_TRIAL_SECONDS):
+                    begun = reader.recv()
+            return begun
         finally:
             with contextlib.suppress(OSError):  # the program may reap children itself
                 if not os.waitpid(child, os.WNOHANG)[0]:
@@ -98,37 +96,66 @@ def _fails_trial(call: Callable[[], object], types: Collection[type]) -> bool:
                     os.waitpid(child, 0)
 
 
-def _confine(end: Callable[[bool], None], call: Any, types: Collection[type], is_alone: bool) -> None:
-    """Makes the trial end before it waits or affects another process."""
+class _Profiler:
+    """Ends the trial before it waits for the parent, or takes anything from another process."""
+
+    def __init__(self, end: Callable[[bool], None], types: Collection[type], is_alone: bool) -> None:
+        self._end, self._types, self._is_alone = end, types, is_alone
+        self.needs_parent = False
+        """Whether the function may fail only because the child has another id, or lacks threads."""
+
+    def __call__(self, frame: Any, event: str, callee: Any) -> None:
+        if event == "c_call":
+            name = callee.__name__
+            takes = name in ("recv", "accept") or callee.__qualname__ == "SimpleQueue.get"
+            if takes or name in ("send", "sendall", "execute", "readline"):
+                self._end(_is_result(frame, takes))
+            self.needs_parent |= name == "getpid" or (name in ("sleep", "acquire") and not self._is_alone)
+        elif event == "call" and frame.f_globals is not globals():
+            self._on_call(frame, frame.f_code.co_name, _package(frame), frame.f_back)
+
+    def _on_call(self, frame: Any, name: str, package: str, caller: Any) -> None:
+        if name == "__init__":
+            if "self" in frame.f_locals and type(frame.f_locals["self"]) not in self._types and _is_result(caller):
+                self._end(True)
+        elif package in ("multiprocessing", "holdfast"):
+            self._end(_is_result(caller, takes=name.startswith(("get_nowait", "recv")) or name == "get"))
+        elif package in ("gevent", "eventlet") and name in ("switch", "sleep"):
+            self._end(False)
+        elif package == "threading" and name in ("join", "is_alive"):
+            self.needs_parent = True
+        elif frame.f_code is threading.Condition.wait.__code__ and threading.active_count() == 1:
+            never_ends = self._is_alone and frame.f_locals["timeout"] is None
+            takes = _package(caller) == "queue"
+            while _package(caller) in ("threading", "queue"):
+                caller = caller.f_back
+            self._end(never_ends or _is_result(caller, takes))
+
+
+def _is_result(frame: Any, takes: bool = False) -> bool:
+    """Returns whether the registered function returns the result of the frame's current call.
+
+    If that call `takes` an item, a value that is computed from the item also counts.
+    """
+    frames = []
+    while frame and frame.f_code is not _stored.__code__:
+        frames.append(frame)
+        frame = frame.f_back
+    if frame is None or not all(
+        _bytecode.returns_its_call(each) or (takes and not _bytecode.has_other_result(each)) for each in frames
+    ):
+        return False
+    cache = type(functools.cache(print))  # it has no frame
+    cached = [getattr(each.__wrapped__, "__code__", None) for each in gc.get_objects() if type(each) is cache]
+    return not any(each.f_code in cached for each in frames)
+
+
+def _confine(end: Callable[[bool], None]) -> None:
+    """Hides the output of the trial, and makes it end before it affects another process."""
 
     def on_audit(event: str, args: tuple[Any, ...]) -> None:
         if _EFFECTS.match(event) or (event == "open" and args[2] & (os.O_WRONLY | os.O_RDWR)):
             end(False)
-
-    def on_call(frame: Any, event: str, callee: Any) -> None:
-        if event == "c_call" and callee.__name__ in ("recv", "send", "sendall", "accept", "execute", "readline"):
-            end(is_result(frame))
-        if event != "call":
-            return
-        name, package, caller = frame.f_code.co_name, _package(frame), frame.f_back
-        if name == "__init__":
-            if "self" in frame.f_locals and type(frame.f_locals["self"]) not in types and is_result(caller):
-                end(True)
-        elif package in ("multiprocessing", "holdfast") and frame.f_globals is not globals():
-            end(name.startswith(("get_nowait", "recv")) or name == "get" or is_result(caller))
-        elif (package, name) == ("threading", "wait") and _package(caller) != package:
-            end(is_alone or _package(caller) == "queue" or is_result(caller))
-        elif package in ("gevent", "eventlet") and name in ("switch", "sleep"):
-            end(False)
-
-    def is_result(frame: Any) -> bool:
-        """Returns whether the registered function returns the result of the frame's current call."""
-        while frame and frame.f_code is not call.__code__:
-            rest = (each.opname for each in dis.get_instructions(frame.f_code) if each.offset > frame.f_lasti)
-            if next(rest, "") != "RETURN_VALUE":
-                return False
-            frame = frame.f_back
-        return frame is not None
 
     gc.disable()  # finalizers belong to the parent
     logging.disable()
@@ -138,7 +165,6 @@ def _confine(end: Callable[[bool], None], call: Any, types: Collection[type], is
     vars(sys)["_holdfast_streams"] = sys.stdout, sys.stderr  # their collection would flush the parent's buffers
     sys.stdout = sys.stderr = os.fdopen(1, "w")
     sys.addaudithook(on_audit)
-    sys.setprofile(on_call)
 
 
 def _package(frame: Any) -> str:

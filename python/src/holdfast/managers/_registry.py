@@ -54,20 +54,22 @@ def resolve(registered: dict[str, tuple[Any, Any, Any]]) -> dict[str, Any]:
     """Returns for each typeid the name of a standard type, the object that its function returns, or HOSTED.
 
     Hosted code may use the objects that other functions return. So if anything is hosted, all functions are.
+    Only then does `method_to_typeid` apply: programs rely on replicated types with that argument.
     """
     types, functions, hosts = {}, {}, False
-    for typeid, (function, proxytype, method_to_typeid) in registered.items():
+    for typeid, (function, proxytype, _) in registered.items():
         if function is None:
             continue
-        is_standard = proxytype in (None, _hashed.SetProxy) or proxytype.__module__ == standard.__name__
-        if set(method_to_typeid or ()) - {"__iter__"} or not is_standard:
+        if proxytype and proxytype is not _hashed.SetProxy and proxytype.__module__ != standard.__name__:
             hosts = True
         elif name := next((name for name, factory in FACTORIES.items() if function is factory), None):
             types[typeid] = name
         else:
             functions[typeid] = function
-    objects = None if hosts else stored_objects(functions, _REFERENTS)
-    return {**(dict.fromkeys(registered, HOSTED) if objects is None else objects), **types}
+    if not hosts and (objects := stored_objects(functions, _REFERENTS)) is not None:
+        return {**objects, **types}
+    plain = {typeid: name for typeid, name in types.items() if set(registered[typeid][2] or ()) <= {"__iter__"}}
+    return {**dict.fromkeys(registered, HOSTED), **plain}
 
 
 def announce(anchor: Anchor, registered: dict[str, Any], resolved: dict[str, Any], redirects: bool) -> list[str]:
