@@ -22,6 +22,10 @@ def pytest_sessionstart():
     nodes.build()
 
 
+def pytest_collection_modifyitems(items):
+    items.sort(key=lambda item: "cluster" in item.fixturenames)  # three idle nodes would load all later tests
+
+
 @pytest.fixture(scope="session")
 def holdfast_command():
     return nodes.COMMAND

@@ -15,10 +15,11 @@ from holdfast._core import pb
 from holdfast._core.settings import Settings
 from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
+from holdfast.managers import _node
 
 ROOT = Path(__file__).resolve().parents[2]
 COMMAND = os.environ.get("HOLDFAST_TEST_COMMAND", str(ROOT / "bin/holdfast"))
-JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+JAVA_OPTIONS = _node._java_options()  # most of the work of these nodes is their start
 
 
 def until(condition, seconds=120, pause=0.05):
