@@ -238,6 +238,20 @@ def test_stored_end_of_a_pipe_ends_with_its_writer(manager):
         peers[0]
 
 
+def test_child_of_a_crashed_writer_does_not_block_the_readers_of_its_pipe(manager):
+    peers, done = manager.list(), manager.Event()
+
+    def crash():
+        peers.extend(fork.Pipe())
+        if not os.fork():
+            done.wait(600)
+        os._exit(0)
+
+    assert exit_code(start(crash)) == 0
+    pytest.raises(ConnectionRefusedError, peers.__getitem__, 0)
+    done.set()
+
+
 def test_condition_accepts_a_lock_that_another_process_has_acquired(manager):
     condition = manager.Condition(manager.Lock())
     pytest.raises(RuntimeError, condition.notify)

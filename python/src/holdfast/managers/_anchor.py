@@ -97,7 +97,7 @@ class Anchor:
         self.runner.reset()
         self.values.context.grants = Grants()
         if inherited := self._descriptors.pop(0, None):
-            inherited.forget()
+            inherited.leave_to_parent()
         self.renew_claim: Callable[[], object] | None = None
         self._handles: dict[int, list[tuple[Session, int]]] = {}  # by thread
         self.ended = threading.Event()

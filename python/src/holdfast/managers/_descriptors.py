@@ -50,14 +50,18 @@ class Descriptors:
                 if copy := self._copies.pop(latch, None):
                     copy.close()
 
-    def forget(self) -> None:
-        """Closes all copies. A forked child must do that too, or the other end never reads EOF."""
+    def leave_to_parent(self) -> None:
+        """Closes the descriptors of a forked child. Else no other end reads EOF, and readers wait for a dead parent."""
+        self._forget()
+        self._listener.close()  # only the creating process removes the file
+
+    def _forget(self) -> None:
         copies, self._copies = self._copies, {}
         for copy in list(copies.values()):
             copy.close()
 
     def close(self) -> None:
-        self.forget()
+        self._forget()
         self._closed = True
         with contextlib.suppress(OSError):
             connection.Client(self._listener.address).close()  # ends the `accept`
@@ -68,6 +72,7 @@ class Descriptors:
                 with contextlib.suppress(OSError, EOFError, multiprocessing.ProcessError):
                     with self._listener.accept() as reader:
                         reader.send(self._copies.get(int.from_bytes(reader.recv_bytes(8), "big")))
+                threads.stop_if_inherited()
 
 
 def fetch(latch: pb.Inspection) -> Any:
