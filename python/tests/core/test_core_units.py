@@ -61,6 +61,21 @@ def test_messages_survive_any_division_into_frames(mute):
             stream._split(b"\0\x7f\0\0\0", received)
 
 
+def test_frame_within_a_message_is_not_read_as_a_message(mute):
+    def framed(data):
+        return len(data).to_bytes(3, "big") + b"\0\0\0\0\0\1" + data
+
+    def prefixed(message):
+        return message.ByteSize().to_bytes(5, "big") + message.SerializeToString()
+
+    inner = prefixed(small := pb.Opaque(payload=b"x"))
+    outer = prefixed(large := pb.Opaque(payload=framed(inner)))
+    with closing(Stream(Settings.of(mute), Route(mute), "", pb.Opaque)) as stream:
+        for start in framed(outer).removesuffix(framed(inner)), framed(outer.removesuffix(inner)):
+            stream.wire.read = iter([start, framed(inner), framed(inner)]).__next__
+            assert [stream.receive() for _ in range(3)] == [[], [large], [small]]
+
+
 @pytest.mark.parametrize("window", [100, 65_535, 1 << 20])
 def test_frames_and_windows_agree_with_h2(mute, window):
     """The peer echoes all data with padding, and raises if a frame exceeds a window."""

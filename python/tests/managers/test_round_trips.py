@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Iterators that read ahead, and pipelined writes."""
+"""Iterators that read ahead, and direct and pipelined writes."""
 
 import multiprocessing
 import queue
@@ -51,6 +51,25 @@ def test_slow_loop_reads_the_changes_of_others(manager, link, monkeypatch):
     next(loop)
     link.call(pb.Command(list={"object": items._referent.id, "reverse": {}}))
     assert list(loop) == [1]
+
+
+def test_direct_writes_are_the_commands_of_the_clients_operations(endpoints, monkeypatch):
+    sent = []
+    monkeypatch.setattr(_runner.Runner, "write", lambda _, data, waits=False: sent.append((data, waits)))
+    with Manager(endpoints=endpoints) as manager:
+        entries, items, jobs = manager.dict(), manager.list(), manager.Queue()
+        keys = [None, True, -1, 1 << 70, 1.0, 1j, "é", "\udc80", (1, "a")]
+        keys += [each * size for each in ("x", b"x") for size in (*range(130), *range(16_360, 16_390))]
+        for key, value in [*zip(keys, keys, strict=True), ("proxy", [items])]:
+            entries[key] = value
+            items.append(value)
+            jobs.put(value)
+            expected = [
+                entries._referent.shared.put.step(key, value)._request,
+                items._referent.shared.append.step(value)._request,
+                jobs._referent.shared.put.step(value)._request,
+            ]
+            assert sent[-3:] == [(each.message.SerializeToString(), each.waits) for each in expected]
 
 
 def test_writes_are_merged_and_precede_the_next_read(manager, gate, requests):

@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from holdfast._codec import keys, model, pickles
-from holdfast._codec.writer import Writer
+from holdfast._codec.writer import BINARY, TEXT, Writer
 from holdfast._core import pb
+from holdfast._core.fields import nest
 from holdfast.errors import DecodingError
 
 _COLLECTIONS = frozenset([dict, *model.FLAVORS])
@@ -57,6 +58,10 @@ class Codec:
 
     def serialize(self, obj: Any) -> bytes:
         """Returns the bytes of `encode`."""
+        if type(obj) is bytes:
+            return nest(BINARY, obj)
+        if type(obj) is str and obj.isascii():
+            return nest(TEXT, obj.encode())
         plain = None if self.prefers_pickles and type(obj) in _COLLECTIONS else self._plain(obj)
         return bytes(pickles.write(obj, self.to_reference).SerializeToString()) if plain is None else plain
 

@@ -12,13 +12,13 @@ from holdfast._codec.model import FLAVORS, MAX_BYTES, MAX_DEPTH, MAX_PARTS, NotP
 from holdfast._core import pb
 from holdfast._core.fields import nest, varint
 
-_BIG_INTEGER, _TEXT, _BINARY, _LIST, _MAP = range(5, 10)  # fields of Value
+_BIG_INTEGER, TEXT, BINARY, _LIST, _MAP = range(5, 10)  # fields of Value
 _NULL: bytes = pb.Value(null=pb.NULL_VALUE).SerializeToString()
 _BOOLEANS: list[bytes] = [pb.Value(boolean=each).SerializeToString() for each in (False, True)]
 _ENDS = {kind: pb.ListValue(flavor=flavor).SerializeToString() for kind, flavor in FLAVORS.items()}
 _real = struct.Struct("<cd").pack
 _SHORT = 128  # a smaller length has one byte
-_FIRST, _SECOND, _TEXTS = ([bytes([field << 3 | 2, size]) for size in range(_SHORT)] for field in (1, 2, _TEXT))
+_FIRST, _SECOND, _TEXTS = ([bytes([field << 3 | 2, size]) for size in range(_SHORT)] for field in (1, 2, TEXT))
 _SMALL = [b"\x18" + varint(number << 1) for number in range(1024)]
 
 
@@ -42,12 +42,12 @@ class Writer:
             if self._bytes > MAX_BYTES and depth > 1:
                 self._too_large()
             if kind is bytes:
-                return nest(_BINARY, obj)
+                return nest(BINARY, obj)
             try:
                 data: bytes = obj.encode()
             except UnicodeEncodeError:
                 raise NotPlainError("text with a lone surrogate") from None
-            return _TEXTS[size] + data if (size := len(data)) < _SHORT else nest(_TEXT, data)
+            return _TEXTS[size] + data if (size := len(data)) < _SHORT else nest(TEXT, data)
         if kind is int:
             number: int = obj
             if 0 <= number < len(_SMALL):
@@ -116,7 +116,7 @@ class Writer:
             opaque = pb.Opaque(codec=obj.codec, payload=obj.payload, references=ids, canonical=obj.canonical)
             return pb.Value(opaque=opaque)
         if text := texts.write(obj):
-            return pb.Value(opaque=pb.Opaque(codec=text[0], payload=nest(_TEXT, text[1].encode()), canonical=in_key))
+            return pb.Value(opaque=pb.Opaque(codec=text[0], payload=nest(TEXT, text[1].encode()), canonical=in_key))
         if not in_key and self._to_reference and (found := self._to_reference(obj)) is not None:
             return pb.Value(reference=found)
         raise NotPlainError(f"an object of the type {type(obj).__qualname__}")

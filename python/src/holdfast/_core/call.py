@@ -37,6 +37,7 @@ class Call:
     in_window = False
     queued_at = 0.0
     _done = False
+    _gate: threading.Lock | None = None  # the first waiter adds it, and then checks `_done`
     _result: Any = None
     _failure: Failure | None = None
 
@@ -47,8 +48,6 @@ class Call:
         self.started = time.monotonic()
         self._give_back = {0: give_back} if give_back else {}  # `pop` is atomic
         self._callbacks: list[Callable[[Call], object]] = []
-        self._gate = threading.Lock()
-        self._gate.acquire()
 
     def done(self) -> bool:
         return self._done
@@ -67,9 +66,11 @@ class Call:
             threads.wait_until(self.done, timeout)
         else:
             left = float("inf") if timeout is None else timeout
+            (closed := threading.Lock()).acquire()
+            gate = vars(self).setdefault("_gate", closed)
             while left > 0 and not self._done:
-                if self._gate.acquire(True, min(left, _STEP_SECONDS)):
-                    self._gate.release()
+                if gate.acquire(True, min(left, _STEP_SECONDS)):
+                    gate.release()
                 left -= _STEP_SECONDS
             threads.stop_if_inherited()
         return self._done
@@ -84,15 +85,15 @@ class Call:
         if self._failure:
             raise self._failure()
         result = self._result
+        if self.sort <= WAIT and result.HasField("done"):
+            return result.done
         if result.HasField("refused"):
             if self.given_up and result.refused.code == pb.UNSUPPORTED:
                 raise self.given_up()
             raise error_for(result.refused)
         if self.sort > WAIT:
             return result
-        if not result.HasField("done"):
-            raise ServerFaultError("This client does not support the outcome. Use one of the cluster's version.")
-        return result.done
+        raise ServerFaultError("This client does not support the outcome. Use one of the cluster's version.")
 
     def add_done_callback(self, callback: Callable[[Call], object]) -> None:
         """Runs a function that does not block: on the session thread, or now if the call is done."""
@@ -141,7 +142,8 @@ class Call:
                 if self.session.thread == threading.get_ident() and not self.session.inherited:
                     self.retire()
                 self._run_callbacks()
-            self._gate.release()
+            if self._gate:
+                self._gate.release()
 
     def _run_callbacks(self) -> None:
         while True:

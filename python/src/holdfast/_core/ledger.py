@@ -26,8 +26,10 @@ _CURSOR_LOST = partial(CursorLostError, "The cursor was closed with its connecti
 
 def command_request(body: bytes, sequence: int, acknowledged: list[int]) -> bytes:
     """Makes a Request of a serialized command. The concatenation of two messages has the fields of both."""
-    packed = nest(2, b"".join(map(varint, acknowledged))) if acknowledged else b""
-    return nest(1, b"%b\x08%b%b" % (body, varint(sequence), packed))
+    numbers = b"\x08" + varint(sequence)
+    for each in acknowledged:
+        numbers += b"\x10" + varint(each)  # each parser also accepts a packed field in this form
+    return nest(1, body + numbers)
 
 
 def query_request(call: Call) -> bytes:

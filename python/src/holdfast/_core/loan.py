@@ -31,13 +31,14 @@ class Loan:
         """Frames that a caller has received for the session thread."""
         self.answered_at = 0.0
         """Start of the last call that this loan has finished, or 0."""
-        self._stream, self._socket, self._bell, self._ledger = stream, stream.wire.fileno(), bell, ledger
+        self._stream, self._bell, self._ledger = stream, bell, ledger
+        self._readable = stream.wire.fileno(), polls.READ
         self._open = self._torn = self._revoked = False
         self._last: tuple[Call, int, bytes] | None = None
         self._mutex = threading.Lock()
         self._mutex.acquire()
         self._poll = polls.new()
-        self._poll.register(self._socket, polls.READ)
+        self._poll.register(*self._readable)
         self._poll.register(bell.reader, polls.READ)  # the request of another thread must not wait
 
     def lend(self) -> None:
@@ -90,7 +91,7 @@ class Loan:
         stream.send(nest(2, nest(1, request)))
         stream.flush()
         self._torn = False
-        while stream.queued == stream.written and self._socket in dict(self._poll.poll(_ANSWER_MILLIS)):
+        while stream.queued == stream.written and self._readable in self._poll.poll(_ANSWER_MILLIS):
             self._torn = True
             frames = stream.receive()
             if len(frames) == 1 and self._finish(call, number, frames[0].results.results):

@@ -89,7 +89,10 @@ class Session:
 
     def send(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
         """Sends a command for a caller that waits for it next, as `ask` does. An interrupt abandons it."""
-        call = Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back)
+        return self.send_bytes(command.SerializeToString(), waits, give_back)
+
+    def send_bytes(self, command: bytes, waits: bool = False, give_back: GiveBack | None = None) -> Call:
+        call = Call(self, WAIT if waits else COMMAND, command, give_back)
         try:
             return self._run(call)
         except BaseException:
@@ -107,10 +110,6 @@ class Session:
     def submit(self, command: pb.Command, *, waits: bool = False, give_back: GiveBack | None = None) -> Call:
         """Queues a command. `waits` marks one that may be parked. `give_back` undoes it if it is abandoned."""
         return self.post(Call(self, WAIT if waits else COMMAND, command.SerializeToString(), give_back))
-
-    def submit_bytes(self, command: bytes, *, waits: bool = False) -> Call:
-        """Queues a serialized command."""
-        return self.post(Call(self, WAIT if waits else COMMAND, command))
 
     def submit_query(self, query: pb.Query) -> Call:
         return self.post(Call(self, CURSOR_QUERY if query.cursor else QUERY, query.SerializeToString()))

@@ -26,6 +26,7 @@ _MAX_MESSAGE_BYTES = 64 << 20
 _WINDOW_BYTES = 4 << 20
 _FRAME_BYTES, _FIRST_WINDOW = 16_384, 65_535  # the defaults of HTTP/2
 _HEAD = struct.Struct(">IBI")  # length and type, flags, stream
+_WHOLE = struct.Struct(">IxIxI")  # a DATA frame that is one message: length and type, stream, length of the message
 _DATA, _WINDOW_UPDATE = 0, 8
 _END_STREAM, _PADDED = 1, 8
 _31_BITS = (1 << 31) - 1
@@ -89,35 +90,55 @@ class Stream:
 
     def send(self, message: bytes, last: bool = False) -> None:
         """Queues a message for `flush`. A unary call needs `last`."""
-        self._ends = last
-        self._outgoing += len(message).to_bytes(5, "big")
-        self._outgoing += message
-        self.queued += 5 + len(message)
+        size, self._ends = 5 + len(message), last
+        self.queued += size
+        if (
+            self._outgoing
+            or size > _FRAME_BYTES
+            or size > self._connection_room
+            or size > self._first_room - self._used
+        ):
+            self._outgoing += len(message).to_bytes(5, "big")
+            self._outgoing += message
+        else:
+            self._frames += _WHOLE.pack(size << 8, self._id, size - 5) + message
+            self._connection_room -= size
+            self._used += size
 
     def flush(self) -> None:
         """Writes as much as flow control and the socket allow. Call it before each poll."""
-        outgoing, frames, self._frames = self._outgoing, [self._frames], b""
+        frames, self._frames = self._frames, b""
+        try:
+            self.wire.write(self._with_outgoing(frames) if self._outgoing or self._ends else frames)
+            self.written = self.queued - len(self._outgoing) - len(self.wire.unsent)
+        except (OSError, H2Error) as error:
+            self._fail(error)
+
+    def _with_outgoing(self, earlier: bytes) -> bytes:
+        outgoing, frames = self._outgoing, [earlier]
         while outgoing and (room := min(self._connection_room, self._first_room - self._used, _FRAME_BYTES)) > 0:
             size = min(room, len(outgoing))
             frames.append(_HEAD.pack(size << 8 | _DATA, 0, self._id) + outgoing[:size])
             del outgoing[:size]
             self._connection_room -= size
             self._used += size
-        try:
-            if self._ends and not outgoing:
-                self._ends = False
-                self._http.end_stream(self._id)
-                frames.append(self._http.data_to_send())
-            self.wire.write(b"".join(frames))
-            self.written = self.queued - len(outgoing) - len(self.wire.unsent)
-        except (OSError, H2Error) as error:
-            self._fail(error)
+        if self._ends and not outgoing:
+            self._ends = False
+            self._http.end_stream(self._id)
+            frames.append(self._http.data_to_send())
+        return b"".join(frames)
 
     def receive(self) -> list[Any]:
         """Returns the messages that have arrived, including the last ones before a failure."""
         messages: list[Any] = []
         try:
-            self._parse(self._partial + self.wire.read(), messages)
+            data = self.wire.read()
+            size, head = len(data) - _HEAD.size, data[: _WHOLE.size]
+            if size < 5 or self._partial or self._incoming or head != _WHOLE.pack(size << 8, self._id, size - 5):
+                self._parse(self._partial + data, messages)
+            else:  # the usual case
+                self._unannounced += size
+                messages = [self._answer.FromString(data[_WHOLE.size :])]
             if self._unannounced > _WINDOW_BYTES // 4:
                 for each in (0,) if self.failure else (0, self._id):
                     self._frames += _HEAD.pack(4 << 8 | _WINDOW_UPDATE, 0, each) + self._unannounced.to_bytes(4, "big")

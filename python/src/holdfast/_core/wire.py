@@ -19,6 +19,7 @@ from holdfast._core import threads
 from holdfast._core.settings import Settings, split_address
 
 _READ_BYTES = 96 << 10
+_RECORD_BYTES = 16 << 10  # the maximum of TLS
 _NO_SIGNAL = getattr(socket, "MSG_NOSIGNAL", 0)
 _process = os.getpid()
 _sockets: weakref.WeakSet[socket.socket] = weakref.WeakSet()
@@ -137,8 +138,8 @@ class Wire:
             with _no_fork:
                 _tls_locks.add(self._in_tls)
                 self._tls = tls_context(settings).wrap_bio(self._to_tls, self._from_tls, server_hostname=host)
-        self.unsent = bytearray(f"CONNECT {route.address} HTTP/1.1\r\n\r\n".encode() if route.relay else b"")
-        self._early = bytearray()  # waits for the relay and for the handshake
+        self.unsent = f"CONNECT {route.address} HTTP/1.1\r\n\r\n".encode() if route.relay else b""
+        self._early = b""  # waits for the relay and for the handshake
         self._relay_answer = b"" if route.relay else None
         self._connected = False
         self._peers: list[Any] = (
@@ -177,13 +178,13 @@ class Wire:
         if not self.unsent:
             return
         try:
-            del self.unsent[: self._socket.send(self.unsent, _NO_SIGNAL)]
+            self.unsent = self.unsent[self._socket.send(self.unsent, _NO_SIGNAL) :]
             self._connected = True
         except BlockingIOError:
             pass
         except OSError as error:
             if self._connected:
-                self.unsent.clear()  # the next reads return the node's last message, and then fail
+                self.unsent = b""  # the next reads return the node's last message, and then fail
             elif error.errno != errno.ENOTCONN:
                 self._try_next(error)
             elif code := self._socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):  # on Windows, `send` omits it
@@ -201,11 +202,16 @@ class Wire:
         if self._relay_answer is not None:
             return b""
         if not self._tls:
-            data, self._early = bytes(self._early), bytearray()
+            data, self._early = self._early, b""
             return data
-        with self._in_tls, contextlib.suppress(ssl.SSLWantReadError):
-            while self._early:
-                del self._early[: self._tls.write(self._early)]
+        early, done = self._early, 0
+        try:
+            with self._in_tls:
+                while done < len(early):
+                    done += self._tls.write(early[done : done + _RECORD_BYTES])
+        except ssl.SSLWantReadError:
+            pass
+        self._early = early[done:]
         return self._from_tls.read()
 
     def read(self) -> bytes:
@@ -226,11 +232,15 @@ class Wire:
         if not self._tls:
             return data
         self._to_tls.write(data)
-        parts = []
-        with self._in_tls, contextlib.suppress(ssl.SSLWantReadError):
-            while part := self._tls.read(16 << 10):
-                parts.append(part)
-        return b"".join(parts)
+        data = b""
+        try:
+            with self._in_tls:
+                # Each read returns a whole record. One that finds no input costs more than the decryption.
+                while self._to_tls.pending and (part := self._tls.read(_RECORD_BYTES)):
+                    data += part
+        except ssl.SSLWantReadError:
+            pass
+        return data
 
     def close(self) -> None:
         self._socket.close()

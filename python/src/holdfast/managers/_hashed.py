@@ -10,6 +10,7 @@ from multiprocessing.reduction import ForkingPickler
 from typing import Any
 
 from holdfast import _api
+from holdfast._api import writes
 from holdfast._core import pb
 from holdfast.managers._anchor import Anchor
 from holdfast.managers._batches import fits, in_batches
@@ -90,9 +91,12 @@ class Dict(Referent):
         return self.get(key, ABSENT)
 
     def setitem(self, key: object, item: object, /) -> None:
-        shared, entry = self._changing(), (self._key(key), self.anchor.values.encode(item))
-        if not (self.anchor.place.pipeline and self.defers(entry)):
-            shared.put(*entry)
+        self._changes += 1
+        values = self.anchor.values
+        if not self.anchor.place.pipeline:
+            self.anchor.runner.write(writes.dict_put(self.id, values.serialize_key(key), values.serialize(item)))
+        elif not self.defers(entry := (self._key(key), values.encode(item))):
+            self.shared.put(*entry)
 
     def delitem(self, key: object, /) -> None:
         if not self._changing().remove(self._key(key)):

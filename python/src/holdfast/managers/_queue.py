@@ -7,6 +7,7 @@ import queue
 from typing import Any
 
 from holdfast import _api
+from holdfast._api import writes
 from holdfast._codec import references
 from holdfast._core import pb
 from holdfast._core.session import Session
@@ -54,11 +55,14 @@ class Queue(Referent):
     def put(self, item: object, block: bool = True, timeout: float | None = None) -> None:
         if block and timeout is not None and timeout < 0 and self.parameters.queue.maxsize > 0:
             raise ValueError(_NEGATIVE)
-        value = self.anchor.values.encode(item, read_once=True)
-        if self.anchor.place.pipeline and self.defers(value, not self.parameters.queue.maxsize):
-            return
+        values, runner, pipelines = self.anchor.values, self.anchor.runner, self.anchor.place.pipeline
         try:
-            self.shared.put(value, block, timeout)
+            if block and timeout is None and not pipelines:
+                runner.write(writes.queue_put(self.id, values.serialize(item, True), runner.owner()), waits=True)
+                return
+            value = values.encode(item, read_once=True)
+            if not (pipelines and self.defers(value, not self.parameters.queue.maxsize)):
+                self.shared.put(value, block, timeout)
         except QueueShutDownError:
             raise ShutDown from None
 

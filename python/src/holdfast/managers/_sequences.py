@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from holdfast import _api
+from holdfast._api import writes
 from holdfast._api.lists import as_index
 from holdfast._api.plans import PAGE
 from holdfast._core import pb
@@ -136,8 +137,9 @@ class List(Referent):
         raise IndexError("list assignment index out of range")
 
     def append(self, item: object, /) -> None:
-        value = self.anchor.values.encode(item)
-        if not (self.anchor.place.pipeline and self.defers(value)):
+        if not self.anchor.place.pipeline:
+            self.anchor.runner.write(writes.list_append(self.id, self.anchor.values.serialize(item)), waits=True)
+        elif not self.defers(value := self.anchor.values.encode(item)):
             self.shared.append(value)
 
     def extend(self, items: Iterable[object], /) -> None:

@@ -60,6 +60,13 @@ class Values:
     def encode_key(self, item: object) -> pb.Value:
         return item if type(item) is pb.Value else self._for_one_read.encode_key(item)
 
+    def serialize_key(self, item: object) -> bytes:
+        """Returns the bytes of `encode_key`. Raises CPython's error if the item is not hashable."""
+        if type(item) is int or (type(item) is str and item.isascii()):
+            return self._codec.serialize(item)
+        dict.fromkeys([item])
+        return bytes(self.encode_key(item).SerializeToString())
+
     def encode_all(self, items: Iterable[object], values: Any) -> None:
         values.extend(map(self.encode, items))
 
@@ -69,7 +76,20 @@ class Values:
             return item
         before = self._proxies
         value = (self._for_one_read if read_once else self._codec).encode(item)
-        nested = [each.object for each in references(value)] if self._proxies != before else ()
+        return self._storable(value, limit, self._proxies != before)
+
+    def serialize(self, item: object, read_once: bool = False) -> bytes:
+        """Returns the bytes of `encode`. Most values need no message."""
+        before = self._proxies
+        data = (self._for_one_read if read_once else self._codec).serialize(item)
+        if self._proxies == before and len(data) <= self._anchor.link.limits.max_value_bytes:
+            return data
+        value = pb.Value.FromString(data)
+        del data  # up to 128 MiB
+        return bytes(self._storable(value, MAX_VALUE_BYTES, self._proxies != before).SerializeToString())
+
+    def _storable(self, value: pb.Value, limit: int, has_proxies: bool) -> pb.Value:
+        nested = [each.object for each in references(value)] if has_proxies else ()
         size, allowed = value.ByteSize(), self._anchor.link.limits.max_value_bytes
         if size <= limit and size <= allowed and len(nested) <= _REFERENCES:
             return value
