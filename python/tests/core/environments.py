@@ -4,6 +4,7 @@
 import errno
 import importlib
 import os
+import queue
 import select
 import socket
 import sys
@@ -83,6 +84,33 @@ def fork():
         os._exit(1)
 
 
+def manage():
+    """The patch replaces the local objects from which a manager creates its own."""
+    jobs, ready = queue.Queue(), threading.Event()
+    jobs.put(1)
+    for typeid, function in {"jobs": lambda: jobs, "ready": lambda: ready, "new": queue.Queue}.items():
+        managers.SyncManager.register(typeid, function)
+    with managers.Manager() as manager:
+        assert not manager._is_hosting and manager.jobs().get() == 1
+        bounded = manager.Queue(1)
+        for each in bounded, manager.Queue(), manager.Queue(0), manager.Queue(-1), manager.new():
+            each.put(1)
+            assert each.full() == (each is bounded)
+        for kind in "Lock", "RLock", "Condition", "Semaphore", "BoundedSemaphore":
+            with (lock := getattr(manager, kind)()):
+                assert "failed" not in str(lock)
+            assert lock.acquire(False)
+        assert (manager.Barrier(1).wait(), manager.Event().wait(0), manager.ready().is_set()) == (0, False, False)
+        reader, writer = importlib.import_module("multiprocessing").Pipe(False)
+        try:
+            stored = manager.list([writer])
+        except TypeError as error:
+            assert environment in str(error)
+        else:
+            stored[0].send(1)
+            assert reader.recv() == 1
+
+
 async def with_asyncio():
     async with importlib.import_module("holdfast.aio").Client(connect_timeout=60) as other:
         assert await (await other.lock(name)).locked()
@@ -90,7 +118,7 @@ async def with_asyncio():
 
 change("before the import")
 holdfast = importlib.import_module("holdfast")
-importlib.import_module("holdfast._api")
+managers = importlib.import_module("holdfast._api" if environment == "windows" else "holdfast.managers")
 change("after the import")
 client = holdfast.Client(connect_timeout=60)
 if (environment, moment) == ("gevent", "after the import"):
@@ -108,4 +136,5 @@ with client.lock(name) as hold:
                 assert "ECONNREFUSED" in str(error)
     else:
         fork()
+        manage()
 print("done")

@@ -18,6 +18,12 @@ from typing import Any
 TYPES = (connection.Connection, socket.socket) if os.name == "posix" else ()
 
 
+def require_support() -> None:
+    """Raises TypeError if a patch keeps `multiprocessing` from passing descriptors, so that no read could succeed."""
+    if (library := socket.socket.__module__.partition(".")[0]) in ("gevent", "eventlet"):
+        raise TypeError(f"A socket or the end of a Pipe cannot be stored under {library}. Let a child inherit it.")
+
+
 def _sharer() -> Any:
     return importlib.import_module("multiprocessing.resource_sharer")._resource_sharer
 
@@ -54,6 +60,7 @@ class Ticket:
 
 def reduce(item: Any) -> tuple[Any, ...]:
     """Returns the result of `__reduce__` for an object of the TYPES."""
+    require_support()
     if isinstance(item, socket.socket):
         return vars(reduction)["_rebuild_socket"], (Ticket(item), item.family, item.type, item.proto)
     return vars(connection)["rebuild_connection"], (Ticket(item), item.readable, item.writable)

@@ -15,6 +15,8 @@ from holdfast.errors import LockLostError, NotHeldError, ObjectDeletedError
 from holdfast.managers._anchor import Anchor
 from holdfast.managers._proxy import Proxy, Referent, referent_of, standard
 
+_RLOCK = type(threading.RLock())  # a later patch of gevent or eventlet changes the type
+
 
 class _Lock(_api.Lock[_api.Blocking]):
     def _current(self) -> _api.Hold:
@@ -105,7 +107,7 @@ class Condition(Referent):
         given = local._lock
         if isinstance(given, Proxy) and isinstance(given._referent, Lock) and given._referent.anchor is anchor:
             lock: Referent = given._referent
-        elif type(given) is type(threading.RLock()):
+        elif type(given) in (_RLOCK, type(threading.RLock())):
             lock = RLock.publish(anchor, given, name and name + "/lock")
         else:
             raise TypeError(f"A Condition needs a Lock or RLock of the same manager, not {given!r}.")

@@ -46,7 +46,8 @@ class Queue(Referent):
         def fill(new: Queue) -> None:
             in_batches([anchor.values.encode(item, read_once=True) for item in list(local.queue)], new.bulk)
 
-        maxsize = int(-(-local.maxsize // 1)) if 0 < local.maxsize < 1 << 62 else 0
+        bound = local.maxsize or 0  # None under gevent and eventlet
+        maxsize = int(-(-bound // 1)) if 0 < bound < 1 << 62 else 0
         return cls.create(anchor, name, fill, queue=pb.QueueParameters(maxsize=maxsize))
 
     def repr(self) -> str:

@@ -22,30 +22,39 @@ from holdfast.managers._anchor import Anchor
 from holdfast.managers._callables import stored_objects
 from holdfast.managers._proxy import Referent, copied, proxy_of, referent_of, standard
 
-FACTORIES: dict[str, Any] = {
-    **{
-        name: getattr(threading, name)
-        for name in "Lock RLock Condition Semaphore BoundedSemaphore Event Barrier".split()
-    },
-    **{name: getattr(standard, name) for name in ("Value", "Array", "Namespace")},
-    **{"Queue": queue.Queue, "JoinableQueue": queue.Queue, "list": list, "dict": dict, "set": set},
-}
-_REFERENTS: dict[type, type[Referent]] = {
-    type(threading.Lock()): _locks.Lock,
-    type(threading.RLock()): _locks.RLock,
-    threading.Condition: _locks.Condition,
-    threading.Semaphore: _signals.Semaphore,
-    threading.BoundedSemaphore: _signals.Semaphore,
-    threading.Event: _signals.Event,
-    threading.Barrier: _signals.Barrier,
-    standard.Value: _cells.Value,
-    standard.Namespace: _cells.Namespace,
-    array.array: _sequences.Array,
-    list: _sequences.List,
-    dict: _hashed.Dict,
-    set: _hashed.Set,
-    queue.Queue: _queue.Queue,
-}
+
+def _factories() -> dict[str, Any]:
+    """Returns the current constructors. A patch of gevent or eventlet replaces some, also after this import."""
+    return {
+        **{
+            name: getattr(threading, name)
+            for name in "Lock RLock Condition Semaphore BoundedSemaphore Event Barrier".split()
+        },
+        **{name: getattr(standard, name) for name in ("Value", "Array", "Namespace")},
+        **{"Queue": queue.Queue, "JoinableQueue": queue.Queue, "list": list, "dict": dict, "set": set},
+    }
+
+
+def _types() -> dict[type, type[Referent]]:
+    return {
+        type(threading.Lock()): _locks.Lock,
+        type(threading.RLock()): _locks.RLock,
+        threading.Condition: _locks.Condition,
+        threading.Semaphore: _signals.Semaphore,
+        threading.BoundedSemaphore: _signals.Semaphore,
+        threading.Event: _signals.Event,
+        threading.Barrier: _signals.Barrier,
+        standard.Value: _cells.Value,
+        standard.Namespace: _cells.Namespace,
+        array.array: _sequences.Array,
+        list: _sequences.List,
+        dict: _hashed.Dict,
+        set: _hashed.Set,
+        queue.Queue: _queue.Queue,
+    }
+
+
+FACTORIES, _REFERENTS = _factories(), _types()
 HOSTED = object()
 _MAX_SELECTED = 100_000
 
@@ -57,12 +66,14 @@ def resolve(registered: dict[str, tuple[Any, Any, Any]]) -> dict[str, Any]:
     Only then does `method_to_typeid` apply: programs rely on replicated types with that argument.
     """
     types, functions, hosts = {}, {}, False
+    factories = [*FACTORIES.items(), *_factories().items()]
+    _REFERENTS.update(_types())
     for typeid, (function, proxytype, _) in registered.items():
         if function is None:
             continue
         if proxytype and proxytype is not _hashed.SetProxy and proxytype.__module__ != standard.__name__:
             hosts = True
-        elif name := next((name for name, factory in FACTORIES.items() if function is factory), None):
+        elif name := next((name for name, factory in factories if function is factory), None):
             types[typeid] = name
         else:
             functions[typeid] = function
@@ -85,8 +96,12 @@ def announce(anchor: Anchor, registered: dict[str, Any], resolved: dict[str, Any
         if id(local) not in published:
             if name:
                 names.extend([name, name + "/lock"] if isinstance(local, threading.Condition) else [name])
-            published[id(local)] = local, _REFERENTS[type(local)].publish(anchor, local, name)
-            if redirects and isinstance(local, (queue.Queue, threading.Event)):
+            kind = _REFERENTS[type(local)]
+            is_redirected = redirects and kind in (_queue.Queue, _signals.Event)
+            if is_redirected and not hasattr(local, "__dict__"):
+                raise TypeError(f"get_server cannot replace the methods of {local!r}. Call start, and use a proxy.")
+            published[id(local)] = local, kind.publish(anchor, local, name)
+            if is_redirected:
                 proxy = proxy_of(published[id(local)][1])
                 vars(local).update({method: getattr(proxy, method) for method in proxy._exposed_})
         return published[id(local)][1]
@@ -146,4 +161,6 @@ def construct(anchor: Anchor, typeid: str, args: tuple[Any, ...], kwds: dict[str
         local = FACTORIES[typeid](*args, **kwds)
     except Exception:
         raise standard.RemoteError(traceback.format_exc()) from None
+    if type(local) not in _REFERENTS:
+        _REFERENTS.update(_types())
     return _REFERENTS[type(local)].publish(anchor, local, "")

@@ -15,7 +15,7 @@ from typing import Any, cast
 from holdfast import _api
 from holdfast._api import context
 from holdfast._api.plans import Plan
-from holdfast._codec import Codec, reference, references
+from holdfast._codec import Codec, reference, references, tickets
 from holdfast._core import pb
 from holdfast.errors import ObjectDeletedError, TooLargeError
 from holdfast.managers import _descriptors
@@ -119,6 +119,7 @@ class Values:
     def _lasting_reference(self, item: object) -> pb.Reference:
         if type(item) not in _descriptors.TYPES:
             return self._reference(item)
+        tickets.require_support()
         descriptors = self._anchor.descriptors()
         latch = self._anchor.create(descriptors.parameters).object
         descriptors.keep(latch, item)
