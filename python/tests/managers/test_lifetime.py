@@ -89,6 +89,25 @@ def test_nested_object_exists_until_its_last_proxy_is_gone(hasty, link, extra, k
     until(lambda: not inspect(link, id))
 
 
+def test_exit_during_a_round_leaves_no_pin(hasty, link):
+    def leave():
+        anchor, written = hasty._anchor, threading.Event()
+        write = anchor._write
+
+        def pause(objects, seconds):
+            write(objects, seconds)
+            written.set()
+            anchor.ended.wait()
+
+        anchor._write = pause
+        written.wait()
+
+    proxies = [hasty.list()]
+    assert exit_code(start(leave)) == 0
+    id = proxies.pop()._referent.id
+    until(lambda: not inspect(link, id))
+
+
 def test_large_value_is_read_again_if_it_is_replaced(manager, monkeypatch):
     old, new = (random.Random(seed).randbytes(1_200_000) for seed in (1, 2))
     shared, joined = manager.dict(), _values._joined

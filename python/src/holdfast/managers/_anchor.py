@@ -34,6 +34,7 @@ from holdfast.managers._runner import Runner
 LINGER_SECONDS = 60.0
 ROUND_SECONDS = 5.0
 CLOSE_SECONDS = 10.0
+_LAST_ROUND_SECONDS = 3.0
 _PINS_AT_ONCE = 1_000
 _anchors: dict[tuple[str, int], Anchor] = {}
 
@@ -257,10 +258,15 @@ class Anchor:
     def _unpin(self) -> None:
         if not self.link.session.id:
             return
+        has_users = sum(not thread.name.startswith("holdfast-") for thread in threading.enumerate()) > 1
+        if not has_users:
+            self.ended.set()
+            for thread in self._threads.get(0, ()):  # its round would renew the pins after their release
+                threads.join(thread, _LAST_ROUND_SECONDS)
         for command in self._updates(list(self._pinned), min(LINGER_SECONDS, self.place.keep)):
             self.link.submit(command)
         self._pinned = set()
-        if sum(not thread.name.startswith("holdfast-") for thread in threading.enumerate()) > 1:
+        if has_users:
             # Other threads may still use the session. Any command acknowledges the items that they have taken.
             self.link.submit(pb.Command(drop={"object": self.place.id})).wait(CLOSE_SECONDS)
         else:
