@@ -59,14 +59,14 @@ public final class RawSession implements StreamObserver<ServerFrame>, AutoClosea
 
     /** Returns a session with the first node that opens one. Commas separate the addresses. */
     public static Optional<RawSession> atLeader(String addresses) {
-        return atLeader(addresses, LONG_TTL);
+        return atLeader(addresses, LONG_TTL, Duration.ofSeconds(1));
     }
 
-    /** Returns a session like {@link #atLeader(String)}, with this TTL. */
-    public static Optional<RawSession> atLeader(String addresses, Duration ttl) {
+    /** Returns a session like {@link #atLeader(String)}, with this TTL and this time for each node. */
+    public static Optional<RawSession> atLeader(String addresses, Duration ttl, Duration patience) {
         for (String address : addresses.split(",", -1)) {
             RawSession session = new RawSession(channel(address.strip()), ttl);
-            if (session.awaitWelcome(Duration.ofSeconds(1))) {
+            if (session.awaitWelcome(patience)) {
                 return Optional.of(session);
             }
             session.close();

@@ -45,6 +45,7 @@ public record RedGate(String name, String rule, String workload, String fault, L
     RunPlan plan(long seed) {
         Duration duration = switch (rule) {
             case "queue-loss" -> Duration.ofSeconds(10); // only the audit at the end of a run can find lost items
+            case "model" -> LIMIT.multipliedBy(2); // a worker must reach the one script that shows the bug
             case "mixed" -> LIMIT.multipliedBy(4); // some combinations occur once in several hundred actions
             default -> LIMIT;
         };

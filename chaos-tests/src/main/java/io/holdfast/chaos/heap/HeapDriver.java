@@ -4,13 +4,14 @@ package io.holdfast.chaos.heap;
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterFaultException;
 import io.holdfast.chaos.cluster.ProcessCluster;
-import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.Manner;
 import io.holdfast.chaos.history.HistoryRecord;
 import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.run.Scenario;
 import io.holdfast.chaos.testbed.Testbed;
+import io.holdfast.chaos.workload.Script;
 import io.holdfast.protocol.v1.CollectGarbageRequest;
 import io.holdfast.protocol.v1.NodeStatus;
 import io.holdfast.server.remote.CommandFailedException;
@@ -125,12 +126,12 @@ public final class HeapDriver implements Scenario.Driver {
         return elapsed.compareTo(isUnfinished ? duration.plus(OVERTIME) : duration) < 0;
     }
 
-    /** Returns the operations that the manners of the load need, and that have never taken effect. */
+    /** Returns the operations and scripts that the load needs, and that no client has completed. */
     private List<String> missingWork(Fleet fleet) {
         Map<String, Fleet.Count> operations = fleet.operations();
-        return Stream.of(Manner.values())
-                .filter(load::has)
-                .map(Manner::needed)
+        Stream<String> scripts =
+                load.isMixed() ? Parts.instances(Script.class).stream().map(Script::name) : Stream.empty();
+        return Stream.concat(Stream.of(Manner.values()).filter(load::has).map(Manner::needed), scripts)
                 .filter(name ->
                         operations.getOrDefault(name, new Fleet.Count(0, 0)).done() == 0)
                 .toList();
@@ -170,19 +171,11 @@ public final class HeapDriver implements Scenario.Driver {
 
     /** Checks that the run had its load and its faults, without which it shows nothing. */
     private void requireFaults(Fleet fleet) {
-        Map<String, Fleet.Count> operations = fleet.operations();
         if (load.isMixed()) {
-            List<String> never = Catalogue.names().stream()
-                    .filter(name ->
-                            operations.getOrDefault(name, new Fleet.Count(0, 0)).done() == 0)
-                    .toList();
-            if (!never.isEmpty()) {
-                violations.add("operations that never took effect: " + never);
-            }
             require(fleet.hoardersKilled() > 0, "no client was killed that owned much");
             require(fleet.freezes() > 0, "no client was frozen");
         }
-        missingWork(fleet).forEach(name -> require(false, "there was no " + name));
+        missingWork(fleet).forEach(name -> violations.add("no client has completed " + name));
     }
 
     private void require(boolean held, String otherwise) {

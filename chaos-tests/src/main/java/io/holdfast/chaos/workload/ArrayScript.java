@@ -27,6 +27,14 @@ final class ArrayScript implements Script {
         both.write("addAndGet", SharedArray::addAndGet, (m, x, y) -> m.set(x, m.get(x) + y) + y);
         both.read("get", (a, x, y) -> a.get(x), (m, x, y) -> m.get(x));
         both.read("slice", (a, x, y) -> a.slice(x, x + 3, 2), (m, x, y) -> List.of(m.get(x), m.get(x + 2)));
+        both.change("update", (a, x, y) -> a.update(x, old -> old + y), (m, x, y) -> m.set(x, m.get(x) + y));
+        both.change("write", (a, x, y) -> a.write(x, List.of(y)), List::set);
+        both.change("write a view", (a, x, y) -> a.asLongs().write(x, new long[] {y}), List::set);
+        both.read("at", (a, x, y) -> a.at(-x), (m, x, y) -> m.get(m.size() - x));
+        both.read("asList", (a, x, y) -> a.asList().indexOf(y), (m, x, y) -> m.indexOf(y));
+        trial.expect("iterator", model.get(0), () -> array.iterator().next());
+        trial.expect("inspect", model.size(), () -> array.inspect().length());
+        trial.commits(array.step().set(0, 7L), 7, array.step().get(0));
         SharedArray<Long> zeros = trial.create(client -> client.newArray(Typecode.INT8, 2));
         trial.expect("read zeros", List.of(0, 0), zeros::read);
         setSlice(trial, Typecode.INT8, -1L, 2L);

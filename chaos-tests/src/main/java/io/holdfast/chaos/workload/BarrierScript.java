@@ -16,6 +16,7 @@ final class BarrierScript implements Script {
         SharedBarrier barrier = trial.create(client -> client.newBarrier(2));
         Future<?> wait = trial.waits(
                 "await", barrier::awaitAsync, () -> barrier.inspect().waiters());
+        trial.expect("getNumberWaiting", 1, barrier::getNumberWaiting);
         trial.expect("abort", barrier::abort, true, barrier::isBroken);
         trial.refuses("end the wait", BrokenBarrierException.class, wait::get);
         trial.expect("reset", barrier::reset, false, barrier::isBroken);

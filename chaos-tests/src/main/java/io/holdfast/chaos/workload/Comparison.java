@@ -50,8 +50,8 @@ final class Comparison<S extends Guardable<S>, M> {
     }
 
     private void compare(String what, Call<? super S> call, Call<? super M> modelled, boolean isChange) {
-        int x = 1 + trial.worker().choose(6);
-        long y = 1L + trial.worker().choose(3);
+        int x = 1 + trial.stage().choose(6);
+        long y = 1L + trial.stage().choose(3);
         if (isChange) {
             // No exception is predicted, because the client sends no command if it finds nothing to change.
             trial.expect(

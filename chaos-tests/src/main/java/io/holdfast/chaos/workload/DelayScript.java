@@ -2,6 +2,7 @@
 package io.holdfast.chaos.workload;
 
 import io.holdfast.client.queue.Delivery;
+import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
 import java.time.Duration;
 
@@ -11,12 +12,12 @@ final class DelayScript implements Script {
 
     @Override
     public void run(Trial trial) {
-        SharedQueue<Long> queue = trial.create(client -> client.newQueue(Long.class));
+        SharedQueue<Long> queue = trial.create(client -> client.newQueue(trial.values(), QueueOptions.DEFAULT));
         long ticket = trial.get("put for much later", () -> queue.putDelayed(9L, Trial.LONG));
         trial.expect("put with a delay", "1 in time", () -> {
             long began = System.nanoTime();
             queue.putDelayed(1L, DELAY);
-            queue.putDelayed(2L, DELAY);
+            queue.delayedBy(DELAY).put(2L);
             return queue.take() + timing(began);
         });
         trial.expect("nack with a delay", "2 in time", () -> {

@@ -21,6 +21,7 @@ final class ElectionScript implements Script {
         trial.expect("campaign", () -> terms.add(election.campaign("a")), "a", () -> value(election));
         Leadership<String> term = terms.get(0);
         trial.timesOut("campaign with a timeout", null, () -> election.tryCampaign("b", Trial.SHORT));
+        trial.expect("inspect", term.token(), () -> election.inspect().token());
         trial.expect("proclaim", () -> term.proclaim("c"), "c", () -> value(election));
         Future<Leadership<String>> next = trial.get("campaign again", () -> election.campaignAsync("d"));
         trial.expect("depose", election::depose, "d", () -> value(election));

@@ -20,5 +20,8 @@ final class EventScript implements Script {
         trial.expect("set", event::set, null, woken::get);
         trial.expect("isSet", true, event::isSet);
         trial.expect("clear", event::clear, false, event::isSet);
+        trial.commits(event.step().set(), true, event.step().isSet());
+        trial.readsStale(true, event::isSetStale);
+        trial.readsStale(true, event.stale()::isSet);
     }
 }

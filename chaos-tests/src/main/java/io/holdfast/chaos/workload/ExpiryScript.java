@@ -15,7 +15,8 @@ final class ExpiryScript implements Script {
     @Override
     public void run(Trial trial) {
 
-        SharedDict<Integer, Long> dict = trial.create(client -> client.newDict(Integer.class, Long.class));
+        SharedDict<Integer, Long> dict =
+                trial.create(client -> client.newDict(client.codec(Integer.class), trial.values()));
         SharedDict<Integer, Long> expiring = dict.expiringAfter(TTL);
         trial.expect("write", () -> dict.putAll(Map.of(0, 0L, 1, 0L)), 2, dict::size);
         trial.expect("write with a TTL", "lasts", () -> {

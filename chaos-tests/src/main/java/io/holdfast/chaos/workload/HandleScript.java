@@ -12,7 +12,7 @@ import io.holdfast.client.value.Typecode;
 final class HandleScript implements Script {
     @Override
     public void run(Trial trial) {
-        HoldfastClient client = trial.worker().client();
+        HoldfastClient client = trial.client();
         SharedEvent event = trial.create(HoldfastClient::newEvent);
         trial.expect("retain", true, () -> client.retain(event));
         trial.expect("drop one of two", () -> client.drop(event), false, event::isSet);

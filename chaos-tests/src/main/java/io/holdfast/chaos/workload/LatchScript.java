@@ -21,5 +21,8 @@ final class LatchScript implements Script {
                 trial.waits("await", latch::awaitAsync, () -> latch.inspect().waiters());
         trial.expect("countDown", latch::countDown, null, woken::get);
         trial.expect("trySetCount", () -> latch.trySetCount(2), 2, latch::getCount);
+        trial.commits(latch.step().countDown(), 1, latch.step().getCount());
+        trial.readsStale(1, latch::getCountStale);
+        trial.readsStale(1, latch.stale()::getCount);
     }
 }

@@ -34,8 +34,9 @@ final class LockScript implements Script {
         LockHandle first = trial.get("acquire", patient::acquire);
         Future<LockHandle> second = trial.waits(
                 "wait", patient::acquireAsync, () -> patient.inspect().waiters());
+        trial.expect("getQueueLength", "true 1", () -> patient.hasQueuedThreads() + " " + patient.getQueueLength());
         trial.expect("release", first::release, true, () -> second.get().token() > first.token());
-        trial.expect("release again", () -> second.get().release(), false, patient::isLocked);
+        trial.expect("release again", () -> second.get().release(), false, patient::locked);
 
         closeCycle(trial, DeadlockPolicy.REFUSE);
         closeCycle(trial, DeadlockPolicy.WAIT);
@@ -70,6 +71,7 @@ final class LockScript implements Script {
         Future<Boolean> woken = trial.waits(
                 "await", () -> own.awaitAsync(Trial.LONG), () -> own.inspect().waiters());
         LockHandle between = trial.get("acquire the released lock", other.lock()::acquire);
+        trial.expect("getWaitQueueLength", 1, own::getWaitQueueLength);
         trial.expect("signalAll", other::signalAll, false, own::hasWaiters);
         trial.expect("release", between::release, true, woken::get);
         trial.expect("signal nobody", 0, () -> own.signal(1));

@@ -14,7 +14,7 @@ final class NameScript implements Script {
     @Override
     public void run(Trial trial) {
 
-        HoldfastClient client = trial.worker().client();
+        HoldfastClient client = trial.client();
         String name = trial.newName();
         SharedEvent named = trial.create(opener -> opener.event(name));
         trial.expect("open again", named.id(), () -> client.event(name).id());

@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares a namespace with a {@link TreeMap}. */
 final class NamespaceScript implements Script {
+    /** View of one attribute. */
+    interface Texts {
+        String text();
+    }
 
     @Override
     public void run(Trial trial) {
@@ -24,6 +28,13 @@ final class NamespaceScript implements Script {
         both.read("contains", (n, x, y) -> n.contains("a" + y), (m, x, y) -> m.containsKey("a" + y));
         both.read("names", (n, x, y) -> n.names(), (m, x, y) -> m.keySet());
         both.change("delete", (n, x, y) -> n.delete("a" + y), (m, x, y) -> present(m.remove("a" + y)));
+        String text = "x".repeat(trial.valueBytes());
+        trial.commits(namespace.step().set("text", text), true, namespace.step().contains("text"));
+        trial.expect("as", true, () -> namespace.as(Texts.class).text().equals(text));
+        trial.expect(
+                "inspect",
+                true,
+                () -> namespace.inspect().size() == namespace.asMap().size());
     }
 
     private static Object present(@Nullable Object value) {

@@ -171,6 +171,13 @@ final class PageScript implements Script {
                         .getAttributes(0)
                         .getName());
         String prefix = trial.newName();
+        trial.expect(
+                "read the rights for a name",
+                true,
+                () -> wire.query("names { limit: 1 allowance: true prefix: '" + prefix + "' }")
+                        .getNames()
+                        .getAllowance()
+                        .getCreate());
         List.of("a", "b").forEach(name -> trial.create(client -> client.event(prefix + name)));
         trial.expect(
                 "page through names",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.workload;
 
+import static io.holdfast.chaos.workload.PaddedNumbers.LARGE;
+
 import io.holdfast.client.errors.QueueShutDownException;
 import io.holdfast.client.queue.QueueOptions;
 import io.holdfast.client.queue.SharedQueue;
@@ -17,13 +19,20 @@ final class QueueScript implements Script {
     @Override
     public void run(Trial trial) {
 
-        SharedQueue<Long> queue = trial.create(client -> client.newQueue(Long.class));
+        SharedQueue<Long> queue = trial.create(client -> client.newQueue(trial.values(), QueueOptions.DEFAULT));
         var both = new Comparison<>(trial, queue, new ArrayDeque<Long>(), QueueScript::content);
         both.write(
                 "addAll", (q, x, y) -> q.addAll(List.of(y, 1L, 2L, y)), (m, x, y) -> m.addAll(List.of(y, 1L, 2L, y)));
         both.write("remove", (q, x, y) -> q.remove(y), (m, x, y) -> m.remove(y));
         both.read("contains", (q, x, y) -> q.contains(y), (m, x, y) -> m.contains(y));
-        both.read("size", (q, x, y) -> q.size(), (m, x, y) -> m.size());
+        Comparison.Call<Queue<Long>> reads = (q, x, y) -> List.of(
+                q.size(),
+                q.isEmpty(),
+                q.peek(),
+                q.element(),
+                q.toArray()[1],
+                q.stream().toList());
+        both.read("size, peek and toArray", reads, reads);
         both.write("poll", (q, x, y) -> q.poll(), (m, x, y) -> m.poll());
         both.change("remove by iterator", (q, x, y) -> removeFirst(q), (m, x, y) -> removeFirst(m));
         both.change("clear", (q, x, y) -> q.clear(), (m, x, y) -> m.clear());
@@ -33,16 +42,30 @@ final class QueueScript implements Script {
                 trial.waits("join", queue::joinAsync, () -> queue.inspect().joiners());
         trial.expect("taskDone", () -> queue.taskDone(1), null, joined::get);
         trial.timesOut("poll with a timeout", null, () -> queue.poll(Trial.SHORT));
+        inBulk(trial, queue);
         deliver(trial, queue);
         trial.expect("shutdownNow", queue::shutdownNow, List.of(), () -> content(queue));
         trial.refuses("put after the shutdown", QueueShutDownException.class, () -> queue.put(1L));
     }
 
+    private static void inBulk(Trial trial, SharedQueue<Long> queue) {
+        trial.expect("putAll", () -> queue.putAll(List.of(LARGE, 1L)), 2, queue::sizeAsLong);
+        trial.commits(queue.step().put(LARGE), 3, queue.step().size());
+        trial.expect(
+                "ackAll",
+                () -> queue.ackAll(queue.receive(1, Trial.LONG)),
+                2,
+                () -> queue.inspect().unfinished());
+        List<Long> drained = new ArrayList<>();
+        trial.expect("drainTo", () -> queue.drainTo(drained), List.of(1L, LARGE), () -> drained);
+    }
+
     private static void deliver(Trial trial, SharedQueue<Long> dead) {
         QueueOptions options = QueueOptions.DEFAULT.maxsize(2).maxDeliveries(2, dead);
-        SharedQueue<Long> queue = trial.create(client -> client.newQueue(client.codec(Long.class), options));
+        SharedQueue<Long> queue = trial.create(client -> client.newQueue(trial.values(), options));
         trial.expect("fill", true, () -> queue.addAll(List.of(1L, 2L)));
-        trial.timesOut("offer with a timeout", false, () -> queue.offer(9L, Trial.SHORT));
+        trial.expect("isFull", "true 0", () -> queue.isFull() + " " + queue.remainingCapacity());
+        trial.timesOut("offer with a timeout", false, () -> queue.offer(LARGE, Trial.SHORT));
         Future<?> put = trial.waits(
                 "put", () -> queue.putAsync(3L), () -> queue.inspect().putters());
         trial.expect("ack", () -> queue.receive().ack(), null, put::get);

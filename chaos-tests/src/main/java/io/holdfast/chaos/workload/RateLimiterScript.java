@@ -25,5 +25,13 @@ final class RateLimiterScript implements Script {
                 () -> limiter.setRate(new Rate(1, Duration.ofDays(1), 3)),
                 true,
                 limiter::tryAcquire);
+        SharedRateLimiter third = limiter.forKey("third");
+        trial.expect(
+                "acquire", third::acquire, 3, () -> limiter.inspect().rate().burst());
+        trial.expect(
+                "acquire as a step",
+                () -> trial.client().transaction().then(third.step().acquire(2)).commit(),
+                false,
+                third::tryAcquire);
     }
 }

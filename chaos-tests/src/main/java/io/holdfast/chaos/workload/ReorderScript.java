@@ -21,7 +21,7 @@ final class ReorderScript implements Script {
     public void run(Trial trial) {
         SharedValue<Object> value = trial.create(client -> client.newValue(Typecode.ANY, 0L));
         SharedDict<Long, Object> dict = trial.create(HoldfastClient::newDict);
-        HoldfastClient client = trial.worker().client();
+        HoldfastClient client = trial.client();
         Consumer<Object> put = map -> dict.put(1L, map);
         trial.expect("update", BOTH, () -> reads(value::set, function -> value.update(function::apply)));
         trial.expect(

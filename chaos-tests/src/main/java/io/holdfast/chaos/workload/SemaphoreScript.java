@@ -32,6 +32,7 @@ final class SemaphoreScript implements Script {
                 "wait",
                 () -> semaphore.acquireAsync(3),
                 () -> semaphore.inspect().waiters());
+        trial.expect("getQueueLength", 1, semaphore::getQueueLength);
         trial.expect("drain beside a wait", 0, semaphore::drainPermits);
         trial.expect(
                 "cancel",
@@ -44,7 +45,7 @@ final class SemaphoreScript implements Script {
                 trial.create(client -> client.newSemaphore(1, SemaphoreOptions.DEFAULT.ownedByNobody()));
         trial.expect(
                 "acquire without an owner",
-                unowned::acquire,
+                unowned::acquireUninterruptibly,
                 0,
                 () -> unowned.inspect().holdersTotal());
     }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 final class SortedDictScript implements Script {
     @Override
     public void run(Trial trial) {
-        SharedSortedDict<Long> dict = trial.create(client -> client.newSortedDict(Long.class));
+        SharedSortedDict<Long> dict = trial.create(client -> client.newSortedDict(trial.values()));
         Map<String, Long> entries = new HashMap<>();
         List.of("b/10", "c", "b/2", "a", "b", "b/1")
-                .forEach(key -> entries.put(key, (long) trial.worker().choose(9)));
+                .forEach(key -> entries.put(key, (long) trial.stage().choose(9)));
         TreeMap<String, Long> model = new TreeMap<>(entries);
         trial.expect("update", () -> dict.update(entries), model, dict::copy);
         trial.expect(
@@ -29,5 +29,7 @@ final class SortedDictScript implements Script {
                 () -> dict.range(null, null).after("b").page(2));
         trial.expect("popFirst", model.pollFirstEntry(), () -> dict.popFirst().orElseThrow());
         trial.expect("popLast", model.pollLastEntry(), () -> dict.popLast().orElseThrow());
+        trial.expect("clear", dict::clear, 0, dict::size);
+        DictScript.compare(trial, dict, new TreeMap<>());
     }
 }

@@ -9,8 +9,7 @@ import java.io.IOException;
 final class SubscribeScript implements Script {
     @Override
     public void run(Trial trial) {
-        String subscribe =
-                "subscribe { feed { name: '" + trial.worker().program().prefix() + "unused/' prefix: true } }";
+        String subscribe = "subscribe { feed { name: '" + trial.stage().prefix() + "unused/' prefix: true } }";
         Guard stale = trial.staleGuard();
         try (Wire wire = new Wire(trial)) {
             long since = trial.get("subscribe", () -> since(wire, subscribe));

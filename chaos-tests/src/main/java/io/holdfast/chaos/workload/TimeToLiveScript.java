@@ -10,7 +10,7 @@ final class TimeToLiveScript implements Script {
 
     @Override
     public void run(Trial trial) {
-        HoldfastClient client = trial.worker().client();
+        HoldfastClient client = trial.client();
         String name = trial.newName();
         SharedEvent event = trial.create(opener -> opener.withTtl(Trial.LONG).event(name));
         trial.expect("ttl", true, () -> client.ttl(name) != null);

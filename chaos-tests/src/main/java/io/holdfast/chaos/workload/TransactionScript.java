@@ -98,7 +98,7 @@ final class TransactionScript implements Script {
         Precondition isUnchanged = dict.step().revision(1L).isEqualTo(written);
         trial.expect("compare a revision", true, () -> isTrue(trial, isUnchanged));
         trial.expect("put an equal value", () -> dict.put(1L, 2L), false, () -> isTrue(trial, isUnchanged));
-        HoldfastClient client = trial.worker().client();
+        HoldfastClient client = trial.client();
         trial.expect(
                 "transact",
                 () -> client.transact(attempt -> {
@@ -112,7 +112,7 @@ final class TransactionScript implements Script {
     }
 
     private static void severalLocks(Trial trial) {
-        HoldfastClient client = trial.worker().client();
+        HoldfastClient client = trial.client();
         SharedLock first = trial.create(HoldfastClient::newLock);
         SharedLock second = trial.create(HoldfastClient::newLock);
         List<SharedLock> both = List.of(first, second);
@@ -132,6 +132,6 @@ final class TransactionScript implements Script {
     }
 
     private static Transaction begin(Trial trial) {
-        return trial.worker().client().transaction();
+        return trial.client().transaction();
     }
 }

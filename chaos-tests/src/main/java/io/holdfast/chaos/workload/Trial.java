@@ -3,6 +3,7 @@ package io.holdfast.chaos.workload;
 
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.client.codec.Codec;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.ObjectDeletedException;
 import io.holdfast.client.errors.ResourceExhaustedException;
@@ -13,6 +14,8 @@ import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.object.Guard;
 import io.holdfast.client.object.SharedObject;
+import io.holdfast.client.object.StaleAnswer;
+import io.holdfast.client.step.Step;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * call, and proves that the session still existed. The trial ends at the first call without this proof, or with a wrong
  * result. Its objects are never used again.
  */
-final class Trial {
+public final class Trial {
 
     /** Timeout of a wait that must not time out. */
     static final Duration LONG = Duration.ofHours(1);
@@ -55,28 +58,35 @@ final class Trial {
     /** Outcome of a call for the history: its hash, and a text if it differs from the prediction. */
     record Seen(long hash, String difference) {}
 
-    private final Worker worker;
+    private final Stage stage;
+    private final int valueBytes;
     private final String script;
     private final long session;
     private final SharedEvent probe;
     private final List<SharedObject> objects = new ArrayList<>();
 
-    private Trial(Worker worker, Script script) {
-        this.worker = worker;
-        this.script = script.getClass().getSimpleName();
-        this.session = worker.client().sessionId();
-        this.probe = recorded("probe").call("create", HoldfastClient::newEvent);
+    private Trial(Stage stage, Script script, int valueBytes) {
+        this.stage = stage;
+        this.valueBytes = valueBytes;
+        this.script = script.name();
+        this.session = stage.client().sessionId();
+        this.probe = stage.call(script.name() + ": probe", "create", stage.client()::newEvent);
         objects.add(probe);
     }
 
-    /** Runs a script, and then removes its objects, which also ends their waits. */
-    static void run(Worker worker, Script script) throws Exception {
-        Trial trial = new Trial(worker, script);
+    /**
+     * Runs a script, and then removes its objects, which also ends their waits.
+     *
+     * @param valueBytes the size of the largest value; 0 for plain numbers
+     * @throws Exception if the trial ends early, because of a fault or a wrong result
+     */
+    public static void run(Stage stage, Script script, int valueBytes) throws Exception {
+        Trial trial = new Trial(stage, script, valueBytes);
         try {
             script.run(trial);
         } finally {
             for (SharedObject object : trial.objects) {
-                trial.recorded("end").call("remove", client -> remove(client, object));
+                stage.call(script.name() + ": end", "remove", () -> remove(stage.client(), object));
             }
         }
     }
@@ -85,19 +95,32 @@ final class Trial {
         return object.name().isEmpty() ? client.drop(object) : client.delete(object.name());
     }
 
-    Worker worker() {
-        return worker;
+    Stage stage() {
+        return stage;
+    }
+
+    HoldfastClient client() {
+        return stage.client();
+    }
+
+    int valueBytes() {
+        return valueBytes;
+    }
+
+    /** Returns the codec that gives numbers the size of this trial; see {@link PaddedNumbers}. */
+    Codec<Long> values() {
+        return PaddedNumbers.codec(valueBytes);
     }
 
     /** Returns a name that no object of the run has, and that is no prefix of another one. */
     String newName() {
-        return worker.program().prefix() + worker.key(worker.program().unique() + "/");
+        return stage.prefix() + stage.unique() + "/";
     }
 
     /** Creates an object, which the end of the trial removes. */
     <T extends SharedObject> T create(Function<HoldfastClient, T> factory) {
         return get("create", () -> {
-            T object = factory.apply(worker.client());
+            T object = factory.apply(client());
             objects.add(object);
             return object;
         });
@@ -126,6 +149,33 @@ final class Trial {
             action.run();
             return state.get();
         });
+    }
+
+    /** Predicts the result of a read that follows a change in one transaction. */
+    void commits(Step<?> change, Object expected, Step<?> read) {
+        expect(
+                "commit",
+                expected,
+                () -> client().transaction().then(change, read).commit().get(read));
+    }
+
+    /** Predicts a stale read, unless its age admits that it misses an earlier call. */
+    void readsStale(Object expected, Supplier<StaleAnswer<?>> read) {
+        long unchangedSince = System.nanoTime();
+        expect("stale read", expected, () -> {
+            Duration unchanged = Duration.ofNanos(System.nanoTime() - unchangedSince);
+            StaleAnswer<?> answer = read.get();
+            return answer.age().compareTo(unchanged) < 0 ? answer.value() : expected;
+        });
+    }
+
+    /** Waits within a call for a result that the end of the session may prevent. */
+    <T> T await(Future<T> result) throws ExecutionException, InterruptedException {
+        while (!result.isDone()) {
+            requireSession();
+            Await.pause(25);
+        }
+        return result.get();
     }
 
     /** Predicts that an action throws. */
@@ -158,15 +208,11 @@ final class Trial {
 
     /** Predicts the result of a call, or the class of its exception. */
     void expect(String what, @Nullable Object expected, Call call) {
-        // The pause spreads the calls, so that faults strike between them, and the load stays low.
-        Await.pause(worker.choose(worker.program().thinkMillis() / 2));
-        if (worker.program().isStopping()) {
-            throw new CallFailedException(new IllegalStateException("the run ends"));
-        }
+        stage.pause();
         String prediction = String.valueOf(expected);
-        Seen seen = recorded(what).call("expect", client -> see(call, prediction), hash(prediction));
+        Seen seen = stage.call(script + ": " + what, "expect", () -> see(call, prediction), hash(prediction));
         if (!seen.difference().isEmpty()) {
-            throw new CallFailedException(new IllegalStateException(seen.difference()));
+            throw new CallFailedException(new IllegalStateException(what + ": " + seen.difference()));
         }
     }
 
@@ -183,7 +229,7 @@ final class Trial {
     }
 
     private void requireSession() {
-        if (session == 0 || worker.client().sessionId() != session) {
+        if (session == 0 || client().sessionId() != session) {
             throw new SessionLostException("The session of the trial has ended.");
         }
     }
@@ -201,10 +247,6 @@ final class Trial {
             }
             return cause.getClass().toString();
         }
-    }
-
-    private Recorded<HoldfastClient> recorded(String what) {
-        return new Recorded<>(worker.client(), worker.key(script + ": " + what), worker.recorder());
     }
 
     private static long hash(String text) {

@@ -18,5 +18,9 @@ final class ValueScript implements Script {
         both.write("getAndSet", (v, x, y) -> v.getAndSet(y), (m, x, y) -> m.getAndSet(y));
         both.write("addAndGet", (v, x, y) -> v.addAndGet(y), (m, x, y) -> m.addAndGet(y));
         both.change("set", (v, x, y) -> v.set(y), (m, x, y) -> m.set(y));
+        trial.commits(value.step().set(7L), 7, value.step().get());
+        trial.expect("inspect", 7, () -> value.inspect().value());
+        trial.readsStale(7, value::getStale);
+        trial.readsStale(7, value.stale()::get);
     }
 }

@@ -25,11 +25,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class Wire implements AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 5;
     private static final Set<RefusalCode> FAULTS =
             Set.of(RefusalCode.SESSION_ENDED, RefusalCode.RESOURCE_EXHAUSTED, RefusalCode.CURSOR_LOST);
 
     private final RawSession session;
+    private final Duration patience;
     private long sequence;
     private long queries;
 
@@ -38,7 +38,9 @@ final class Wire implements AutoCloseable {
     }
 
     Wire(Trial trial, Duration ttl) {
-        session = RawSession.atLeader(trial.worker().program().addresses(), ttl).orElseThrow(Wire::lost);
+        Stage stage = trial.stage();
+        patience = stage.patience().multipliedBy(5); // a missing result ends the trial
+        session = RawSession.atLeader(stage.addresses(), ttl, stage.patience()).orElseThrow(Wire::lost);
     }
 
     /** Returns the text of a request to an object. */
@@ -60,7 +62,7 @@ final class Wire implements AutoCloseable {
     private Result send(long id, Request.Builder request) {
         CompletableFuture<Optional<Result>> result = new CompletableFuture<>();
         session.send(id, request, result::complete);
-        return result.completeOnTimeout(Optional.empty(), PATIENCE_SECONDS, TimeUnit.SECONDS)
+        return result.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join()
                 .filter(each -> !FAULTS.contains(each.getOutcome().getRefused().getCode())
                         && !FAULTS.contains(each.getAnswer().getRefused().getCode()))

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.bounds;
 
-import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.WaitKind;
+import io.holdfast.chaos.heap.load.Waits;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.queue.QueueOptions;
@@ -51,7 +51,7 @@ final class CaseProgram {
         switch (args[2]) {
             case "puts" -> puts(client, args[3], Integer.parseInt(args[4]), Integer.parseInt(args[5]));
             case "waits" ->
-                waits(client, Catalogue.waits().get(Integer.parseInt(args[3])), args[4], Integer.parseInt(args[5]));
+                waits(client, Waits.all().get(Integer.parseInt(args[3])), args[4], Integer.parseInt(args[5]));
             case "receives" -> receives(client, args[3], Integer.parseInt(args[4]));
             case "link" -> link(client, args[3], Integer.parseInt(args[4]), Integer.parseInt(args[5]));
             default -> throw new IllegalArgumentException("no such task: " + args[2]);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClientProcess;
-import io.holdfast.chaos.heap.load.Catalogue;
 import io.holdfast.chaos.heap.load.WaitKind;
+import io.holdfast.chaos.heap.load.Waits;
 import io.holdfast.client.HoldfastClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,13 +40,13 @@ class ManyWaitsIT {
 
     /** The end of a session with many waits is applied in pieces, and does not affect others. */
     @ParameterizedTest
-    @MethodSource("io.holdfast.chaos.heap.load.Catalogue#waits")
+    @MethodSource("io.holdfast.chaos.heap.load.Waits#all")
     void waits_whenTheirSessionIsKilled_areAllGone_andOthersGoOn(WaitKind kind) throws Exception {
         String name = "killed/" + kind;
         int count = kind.isCondition() ? Sizes.of(300, MOST_OF_ONE) : MOST_OF_ONE;
         kind.prepare(client, name);
-        ClientProcess waiter = cluster.client(
-                "waits", Integer.toString(Catalogue.waits().indexOf(kind)), name, Integer.toString(count));
+        ClientProcess waiter =
+                cluster.client("waits", Integer.toString(Waits.all().indexOf(kind)), name, Integer.toString(count));
         waiter.await("waiting", PATIENCE);
         waiter.kill9();
 
@@ -63,7 +63,7 @@ class ManyWaitsIT {
      * shutdown.
      */
     @ParameterizedTest
-    @MethodSource("io.holdfast.chaos.heap.load.Catalogue#waits")
+    @MethodSource("io.holdfast.chaos.heap.load.Waits#all")
     void waits_whenOneCommandEndsThemAll_areAllAnswered(WaitKind kind) throws Exception {
         String name = "ended/" + kind;
         int clients = Sizes.of(2, 7);

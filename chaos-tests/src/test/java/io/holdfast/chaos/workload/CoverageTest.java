@@ -3,7 +3,10 @@ package io.holdfast.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.chaos.heap.load.WaitKind;
+import io.holdfast.chaos.heap.load.Waits;
 import io.holdfast.chaos.part.Parts;
+import io.holdfast.client.ratelimiter.SharedRateLimiter;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,13 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the workloads against one node, and compares the requests that they send with the protocol. */
+/** Compares the scripts with the Java API, and the requests that the workloads send to a node with the protocol. */
 @Tag("slow")
 class CoverageTest {
 
@@ -43,6 +47,26 @@ class CoverageTest {
     @AfterAll
     static void stop() {
         cluster.close();
+    }
+
+    @Test
+    void everyMethodOfAFacade_isCalledByAScript() throws Exception {
+        assertThat(Facades.notCalledBy(Parts.instances(Script.class)))
+                .as("methods of the Java API; call them in a class *Script of the package workload")
+                .isEmpty();
+        assertThat(Facades.notCalledBy(List.of(new EventScript())))
+                .contains("SharedLatch.await")
+                .doesNotContain("SharedEvent.await");
+    }
+
+    @Test
+    void everyFacadeThatWaits_hasAWaitKind() {
+        Stream<Class<?>> waiting = Facades.all()
+                .filter(facade -> facade != SharedRateLimiter.class) // it waits in the client
+                .filter(facade -> Stream.of(facade.getMethods())
+                        .anyMatch(method -> List.of(method.getExceptionTypes()).contains(InterruptedException.class)));
+
+        assertThat(Waits.all()).<Class<?>>map(WaitKind::facade).hasSameElementsAs(waiting.toList());
     }
 
     @Test

@@ -19,9 +19,12 @@ import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.part.Parts;
 import io.holdfast.client.HoldfastClient;
+import io.holdfast.protocol.v1.AdminGrpc;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionsGrpc;
+import io.holdfast.protocol.v1.StaleReadAnswer;
+import io.holdfast.protocol.v1.StaleReadRequest;
 import io.holdfast.protocol.v1.WatchRequest;
 import io.holdfast.protocol.v1.WatchResponse;
 import io.holdfast.protocol.v1.WatchesGrpc;
@@ -60,6 +63,12 @@ final class ObservedWorker extends SessionsGrpc.SessionsImplBase implements Auto
         proxy = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .directExecutor()
                 .addService(this)
+                .addService(new AdminGrpc.AdminImplBase() {
+                    @Override
+                    public void staleRead(StaleReadRequest request, StreamObserver<StaleReadAnswer> client) {
+                        AdminGrpc.newStub(node).staleRead(request, client);
+                    }
+                })
                 .addService(new WatchesGrpc.WatchesImplBase() {
                     @Override
                     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> client) {

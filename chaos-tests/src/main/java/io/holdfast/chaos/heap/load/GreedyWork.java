@@ -79,7 +79,7 @@ final class GreedyWork implements Runnable {
     }
 
     private List<CompletableFuture<?>> waits(HoldfastClient client) throws InterruptedException {
-        List<WaitKind> kinds = Catalogue.waits();
+        List<WaitKind> kinds = Waits.all();
         WaitKind kind = kinds.get(random.nextInt(kinds.size()));
         String object = name + "/waited/" + kind;
         kind.prepare(client, object);

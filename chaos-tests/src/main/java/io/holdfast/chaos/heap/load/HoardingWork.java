@@ -37,7 +37,7 @@ final class HoardingWork implements Runnable {
     public void run() {
         hoard("hoard.own", this::own);
         hoard("waits.LARGE_PUT", this::parkLargePuts);
-        for (WaitKind kind : Catalogue.waits()) {
+        for (WaitKind kind : Waits.all()) {
             hoard("waits." + kind, () -> await(kind));
         }
         LoadProgram.print("owns " + OWNED);

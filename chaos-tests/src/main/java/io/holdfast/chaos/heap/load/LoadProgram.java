@@ -61,7 +61,7 @@ public final class LoadProgram {
             Random seeded = new Random(random.nextLong());
             work.add(
                     switch (manner) {
-                        case STEADY -> new SteadyWork(connect(i), seeded, tally);
+                        case STEADY -> new SteadyWork(addresses, connect(i), seeded, tally);
                         case HOARDING -> new HoardingWork(connect(i), name + "/" + i, tally);
                         case SLOW -> new SlowReader(addresses, connect(i), seeded, tally);
                         case GREEDY -> new GreedyWork(() -> connect(0), name, seeded, tally);

@@ -3,8 +3,8 @@ package io.holdfast.chaos.heap.load;
 
 /** The behavior of the clients of a process. */
 public enum Manner {
-    /** Makes one call at a time, of every operation in turn. */
-    STEADY("lock.acquire"),
+    /** Makes one call at a time, of every script in turn. */
+    STEADY("steady.calls"),
     /** Owns hundreds of objects, and waits for thousands, until it is killed. */
     HOARDING("waits.LARGE_PUT"),
     /** Asks for large answers, and does not read them. */

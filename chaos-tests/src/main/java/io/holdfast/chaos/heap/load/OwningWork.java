@@ -93,7 +93,7 @@ final class OwningWork implements Runnable {
         for (int part = 0; part < PARTS; part++) {
             String event = name + "/event/" + part;
             List<CompletableFuture<?>> waits =
-                    EventOperations.WAIT.begin(client, event, (Limits.WAITS_PER_SESSION + MORE) / PARTS);
+                    Waits.EVENT.begin(client, event, (Limits.WAITS_PER_SESSION + MORE) / PARTS);
             waiting += settled(client, event, waits);
         }
         return waiting;
@@ -104,7 +104,7 @@ final class OwningWork implements Runnable {
             throws InterruptedException {
         while (true) {
             long refused = waits.stream().filter(CompletableFuture::isDone).count();
-            long waiting = EventOperations.WAIT.waiting(client, event);
+            long waiting = Waits.EVENT.waiting(client, event);
             if (waiting + refused >= waits.size()) {
                 return waiting;
             }

@@ -4,10 +4,7 @@ package io.holdfast.chaos.heap.load;
 import io.holdfast.client.errors.DecodingException;
 import io.holdfast.client.errors.HoldfastException;
 import io.holdfast.client.errors.ServerFaultException;
-import java.util.ConcurrentModificationException;
 import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeoutException;
@@ -46,12 +43,8 @@ final class Tally {
                         && !(why instanceof DecodingException))
                 || why instanceof IllegalStateException // a queue that is full, a monitor's state
                 || why instanceof IllegalMonitorStateException
-                || why instanceof IndexOutOfBoundsException
-                || why instanceof NoSuchElementException
-                || why instanceof ConcurrentModificationException
                 || why instanceof TimeoutException
                 || why instanceof CancellationException
-                || why instanceof BrokenBarrierException
                 || why instanceof InterruptedException;
     }
 

@@ -25,6 +25,7 @@ public final class WaitKind {
     }
 
     private final String name;
+    private final Class<?> facade;
     private final Step preparing;
     private final Opening opening;
     private final ToLongBiFunction<HoldfastClient, String> counting;
@@ -32,15 +33,22 @@ public final class WaitKind {
 
     WaitKind(
             String name,
+            Class<?> facade,
             Step preparing,
             Opening opening,
             ToLongBiFunction<HoldfastClient, String> counting,
             Step ending) {
         this.name = name;
+        this.facade = facade;
         this.preparing = preparing;
         this.opening = opening;
         this.counting = counting;
         this.ending = ending;
+    }
+
+    /** Returns the interface of the objects, such as {@code SharedEvent}. */
+    public Class<?> facade() {
+        return facade;
     }
 
     /** Makes an object of that name for which others will wait. */
