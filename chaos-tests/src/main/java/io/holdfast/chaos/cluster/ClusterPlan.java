@@ -2,7 +2,6 @@
 package io.holdfast.chaos.cluster;
 
 import io.holdfast.server.config.MemberConfig;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +71,7 @@ public record ClusterPlan(
 
     /** Returns a plan whose nodes load the classes in that folder instead of their own. */
     public ClusterPlan withClasses(Path folder) {
-        return withJvmOptions("-classpath", folder + File.pathSeparator + System.getProperty("java.class.path"));
+        return withJvmOptions(ClassOverlay.option(folder));
     }
 
     /**

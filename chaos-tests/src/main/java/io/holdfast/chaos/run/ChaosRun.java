@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.run;
 
+import io.holdfast.chaos.checker.Checker;
 import io.holdfast.chaos.checker.Findings;
 import io.holdfast.chaos.checker.Verdict;
 import io.holdfast.chaos.cluster.Await;
@@ -13,6 +14,7 @@ import io.holdfast.chaos.history.HistoryFile;
 import io.holdfast.chaos.history.HistoryReader;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.part.Parts;
 import io.holdfast.chaos.report.HtmlReport;
 import io.holdfast.chaos.report.JUnitReport;
 import io.holdfast.chaos.report.RunResult;
@@ -210,6 +212,8 @@ public final class ChaosRun {
         if (injectFaults(bed, faults)) {
             bed.clients().finish();
             incomplete = "";
+        } else if (bug.isPresent()) {
+            return; // the bug is detected
         }
         bed.ownNodes().ifPresent(Nodes::recordHashes);
     }
@@ -219,7 +223,10 @@ public final class ChaosRun {
             throws IOException, ExecutionException, InterruptedException {
         Nemesis nemesis = new Nemesis(bed, scenario::fault, out);
         Schedule schedule = new Schedule(faults, plan.seed());
-        try (Progress progress = new Progress(historyFolder, bed.clients(), nemesis, out)) {
+        List<Checker> rules = Parts.all(Checker.class).stream()
+                .filter(rule -> bug.isEmpty() || bug.get().rule().equals(rule.name()))
+                .toList();
+        try (Progress progress = new Progress(historyFolder, rules, bed.clients(), nemesis, out)) {
             for (int steps = 0; !isOver(progress, steps, faults.size()); steps++) {
                 if (faults.isEmpty()) {
                     Await.pause(500);
@@ -228,14 +235,15 @@ public final class ChaosRun {
                     nemesis.execute(schedule.next());
                 }
             }
-            Await.pause(1_000); // workers read the state that the last fault has left
+            if (!isDecided(progress)) {
+                Await.pause(1_000); // workers read the state that the last fault has left
+            }
             return !isDecided(progress);
         }
     }
 
-    private boolean isDecided(Progress progress) {
-        return progress.violated().stream()
-                .anyMatch(rule -> bug.isEmpty() || bug.get().rule().equals(rule));
+    private static boolean isDecided(Progress progress) {
+        return !progress.violated().isEmpty();
     }
 
     private boolean isOver(Progress progress, int steps, int faults) throws IOException {

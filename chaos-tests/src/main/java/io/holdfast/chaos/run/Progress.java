@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.run;
 
+import io.holdfast.chaos.checker.Checker;
 import io.holdfast.chaos.checker.Findings;
 import io.holdfast.chaos.checker.Verdict;
+import io.holdfast.chaos.history.History;
 import io.holdfast.chaos.history.HistoryReader;
 import io.holdfast.chaos.schedule.Nemesis;
 import io.holdfast.chaos.testbed.Clients;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,16 +29,19 @@ final class Progress implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final long began = System.nanoTime();
     private final Path history;
+    private final List<Checker> rules;
     private long nextCheck = began;
     private volatile List<String> violated = List.of();
 
-    Progress(Path history, Clients clients, Nemesis nemesis, PrintStream out) {
+    /** @param rules the rules whose violation ends the run */
+    Progress(Path history, List<Checker> rules, Clients clients, Nemesis nemesis, PrintStream out) {
         this.history = history;
+        this.rules = rules;
+        Future<?> unusedChecks = thread.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
         Future<?> unused = thread.scheduleWithFixedDelay(() -> print(clients, nemesis, out), 5, 5, TimeUnit.SECONDS);
     }
 
     private void print(Clients clients, Nemesis nemesis, PrintStream out) {
-        check();
         out.printf(
                 Locale.ROOT,
                 "%5d s %,10d calls   slowest wait %4.1f s   violations: %s   %s%n",
@@ -51,15 +57,23 @@ final class Progress implements AutoCloseable {
         if (now < nextCheck) {
             return;
         }
+        long used = processorNanos();
         try {
-            violated = Findings.ofAll(HistoryReader.read(history, now)).stream()
+            History prefix = HistoryReader.read(history, now);
+            violated = rules.stream()
+                    .map(rule -> Findings.of(rule, prefix))
                     .filter(findings -> findings.verdict() == Verdict.VIOLATION)
                     .map(findings -> findings.rule().name())
                     .toList();
         } catch (IOException e) {
             // The final check reads the same files, and reports the failure.
         }
-        nextCheck = now + CHECK_SPACING * (System.nanoTime() - now);
+        nextCheck = now + CHECK_SPACING * (processorNanos() - used);
+    }
+
+    /** Returns the processor time of this thread. On a busy machine, a check mostly waits for a processor. */
+    private static long processorNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
     Duration elapsed() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.bounds;
 
+import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.heap.load.WaitKind;
 import io.holdfast.chaos.heap.load.Waits;
 import io.holdfast.client.HoldfastClient;
@@ -67,7 +68,7 @@ final class CaseProgram {
             queue.putAsync(value);
         }
         while (queue.inspect().putters().total() < count) {
-            Thread.onSpinWait();
+            Await.pause(50);
         }
         print("waiting");
     }
@@ -76,7 +77,7 @@ final class CaseProgram {
             throws InterruptedException {
         kind.begin(client, name, count);
         while (kind.waiting(client, name) < count) {
-            Thread.onSpinWait();
+            Await.pause(50);
         }
         print("waiting");
     }
