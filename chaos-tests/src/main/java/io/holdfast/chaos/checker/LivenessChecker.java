@@ -30,22 +30,29 @@ public final class LivenessChecker implements Checker {
         }
     }
 
-    /** Returns the test of whether a call has exceeded the bound without a fault. */
+    /** Returns the test of whether a call has exceeded the bound without a fault, and without a note of an advance. */
     static Predicate<Operation> hangs(History history) {
-        List<Operation> disturbances = Select.sorted(
-                Stream.of(RunKeys.FAULT, RunKeys.RECOVERY)
-                        .flatMap(key -> history.of(key).stream())
-                        .toList(),
-                Operation::start);
-        return call -> call.end() - call.start() > BOUND.toNanos() && longestCalm(call, disturbances) > BOUND.toNanos();
+        return call -> call.end() - call.start() > BOUND.toNanos()
+                && longestCalm(call, excuses(call, history)) > BOUND.toNanos();
     }
 
-    private static long longestCalm(Operation call, List<Operation> disturbances) {
+    private static List<Operation> excuses(Operation call, History history) {
+        return Select.sorted(
+                Stream.of(
+                                history.of(RunKeys.FAULT),
+                                history.of(RunKeys.RECOVERY),
+                                Select.named(history.of(call.key()), "advances"))
+                        .flatMap(List::stream)
+                        .toList(),
+                Operation::start);
+    }
+
+    private static long longestCalm(Operation call, List<Operation> excuses) {
         long longest = 0;
         long since = call.start();
-        for (Operation disturbance : disturbances) {
-            longest = Math.max(longest, Math.min(disturbance.start(), call.end()) - since);
-            since = Math.max(since, disturbance.end());
+        for (Operation excuse : excuses) {
+            longest = Math.max(longest, Math.min(excuse.start(), call.end()) - since);
+            since = Math.max(since, excuse.end());
         }
         return Math.max(longest, call.end() - since);
     }

@@ -49,7 +49,10 @@ final class MixedChecker implements Checker {
                         false,
                         "A change has not reached an observer." + last(actions),
                         Stream.concat(Stream.of(each), waits.limit(SHOWN)).toList());
-            } else if (prediction != null && each.type() == RecordType.NOTE && !each.is("awaits")) {
+            } else if (prediction != null
+                    && each.type() == RecordType.NOTE
+                    && !each.is("awaits")
+                    && !each.is("advances")) {
                 View view = View.valueOf(each.name());
                 boolean isRight = prediction.allows(view, each.detail());
                 findings.require(

@@ -60,6 +60,7 @@ public final class Scene {
     private final Performer performer;
     private final Journal journal;
     private final Consumer<String> longWaits;
+    private final Runnable advances;
     private final List<Observation> seen = new ArrayList<>();
     private @Nullable DictObservers observers;
     private Set<Long> boundToHost = Set.of();
@@ -71,19 +72,22 @@ public final class Scene {
      * @param guests connects a further client, which the scene closes
      * @param prefix the beginning of its names, which no other scene has
      * @param longWaits receives the subject of each wait that takes long
+     * @param advances runs after each observation and each wait of an action, so never while the action hangs
      */
     public Scene(
             HoldfastClient client,
             Supplier<HoldfastClient> guests,
             String prefix,
             long seed,
-            Consumer<String> longWaits) {
+            Consumer<String> longWaits,
+            Runnable advances) {
         this.random = new Random(~seed);
         this.actions = new Actions(model, new Random(seed));
         this.host = new Actor(client, prefix);
         this.performer = new Performer(host, guests);
         this.journal = new Journal(host);
         this.longWaits = longWaits;
+        this.advances = advances;
     }
 
     /** Draws the action for the next call of {@link #act}. */
@@ -253,6 +257,7 @@ public final class Scene {
         if (!expected.allows(view, items.toString())) {
             throw new Difference();
         }
+        advances.run();
     }
 
     private DictObservers observers() {
@@ -274,6 +279,7 @@ public final class Scene {
             performer.actors().forEach(Actor::requireSession);
             return condition.call();
         });
+        advances.run();
     }
 
     private void inAnySession(String awaited, Callable<Boolean> condition) throws Exception {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
@@ -34,6 +35,11 @@ public final class Clients implements AutoCloseable {
 
     /** Time after which a call that still runs has exceeded the bound of liveness. */
     private static final Duration PATIENCE = LivenessChecker.BOUND.plusSeconds(1);
+
+    /** Bound of a wait that slow actions extend. Those of one worker must not hide the hang of another. */
+    private static final Duration MOST_PATIENCE = PATIENCE.multipliedBy(4);
+
+    private static final String UNSERVED = "a healthy majority has acknowledged no call of a client";
 
     // Words of a status line.
     private static final int ACKNOWLEDGED = 1;
@@ -110,7 +116,7 @@ public final class Clients implements AutoCloseable {
     /** Stops the workers of a process, closes its clients, and ends it. */
     public void remove(ClientProcess process) {
         send(process, "stop");
-        process.await("stopped", PATIENCE);
+        awaitStopped(process);
         send(process, "close");
         end(process, 0);
     }
@@ -163,7 +169,7 @@ public final class Clients implements AutoCloseable {
     /** Waits until the cluster acknowledges a call that begins from now on. */
     public void awaitService() {
         long now = System.nanoTime();
-        Await.until(PATIENCE, () -> isServedSince(now), "a healthy majority has acknowledged no call");
+        awaitWorkers(() -> isServedSince(now), "a healthy majority has acknowledged no call");
     }
 
     /**
@@ -172,21 +178,48 @@ public final class Clients implements AutoCloseable {
      */
     public void awaitOpenCalls() {
         long now = System.nanoTime();
-        Await.until(PATIENCE, () -> oldestOpen() > now, "calls have not ended");
-        awaitAllServed(now, PATIENCE);
+        awaitWorkers(() -> oldestOpen() > now, "calls have not ended");
+        awaitWorkers(() -> areAllServedSince(now), UNSERVED);
     }
 
     /** Waits until the cluster acknowledges a call of each client that begins from now on. */
     public void awaitAllServed() {
-        awaitAllServed(System.nanoTime(), PATIENCE);
+        long now = System.nanoTime();
+        awaitWorkers(() -> areAllServedSince(now), UNSERVED);
     }
 
     /** Waits until the cluster has acknowledged a call of each client that began after that instant. */
     public void awaitAllServed(long sinceNanos, Duration patience) {
+        Await.until(patience, () -> areAllServedSince(sinceNanos), UNSERVED);
+    }
+
+    private boolean areAllServedSince(long nanos) {
+        return status(running, ALL_SERVED).allMatch(start -> start > nanos);
+    }
+
+    private void awaitStopped(ClientProcess process) {
+        awaitWorkers(
+                () -> process.last("stopped").isPresent(), "the workers of " + process.name() + " have not stopped");
+    }
+
+    /** Waits for the bound of liveness, counted from now or from the last advance of a slow action. */
+    private void awaitWorkers(BooleanSupplier condition, String otherwise) {
+        long began = System.nanoTime();
         Await.until(
-                patience,
-                () -> status(running, ALL_SERVED).allMatch(start -> start > sinceNanos),
-                "a healthy majority has acknowledged no call of a client");
+                MOST_PATIENCE,
+                () -> {
+                    long advanced = running.stream()
+                            .flatMap(process -> process.last("advances").stream())
+                            .mapToLong(ClientProcess.Event::nanos)
+                            .reduce(began, Math::max);
+                    boolean isOverdue = System.nanoTime() - advanced > PATIENCE.toNanos();
+                    boolean holds = condition.getAsBoolean();
+                    if (isOverdue && !holds) {
+                        throw new ClusterFaultException("after " + PATIENCE.toMillis() + " ms: " + otherwise);
+                    }
+                    return holds;
+                },
+                otherwise);
     }
 
     /** Stops the workers, lets one client read the final state, and ends the processes. */
@@ -195,7 +228,7 @@ public final class Clients implements AutoCloseable {
             return;
         }
         sendAll("stop");
-        running.forEach(process -> process.await("stopped", PATIENCE));
+        running.forEach(this::awaitStopped);
         send(running.get(0), "audit");
         if (running.get(0).await("audited ", PATIENCE).number(1) == 0) {
             throw new ClusterFaultException("a call of the audit failed although the cluster is healthy");

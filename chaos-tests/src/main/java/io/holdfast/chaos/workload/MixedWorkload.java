@@ -7,11 +7,16 @@ import io.holdfast.chaos.model.Action;
 import io.holdfast.chaos.scene.Scene;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Records the actions of a {@link Scene}, and begins another scene when a fault has made its state unknown. */
 final class MixedWorkload implements Workload {
+    /** Time after which an action records its advances. Most actions end long before, and need no such notes. */
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private @Nullable Recorded<Scene> current;
+    private long actionBegan;
 
     @Override
     public String description() {
@@ -29,6 +34,7 @@ final class MixedWorkload implements Workload {
         Recorded<Scene> scene = current != null ? current : begin(worker);
         current = null;
         try {
+            actionBegan = System.nanoTime();
             act(scene);
             current = scene.object().differs() ? null : scene;
         } catch (CallFailedException e) {
@@ -43,7 +49,7 @@ final class MixedWorkload implements Workload {
         }
     }
 
-    private static Recorded<Scene> begin(Worker worker) {
+    private Recorded<Scene> begin(Worker worker) {
         String key = worker.key(worker.program().unique() + "/");
         Recorder recorder = worker.recorder();
         Scene scene = new Scene(
@@ -51,8 +57,17 @@ final class MixedWorkload implements Workload {
                 () -> worker.program().connect(recorder.worker() + ".guest"),
                 worker.program().prefix() + key,
                 worker.choose(Integer.MAX_VALUE),
-                awaited -> recorder.note(key, "awaits", awaited));
+                awaited -> recorder.note(key, "awaits", awaited),
+                () -> advance(recorder, key));
         return new Recorded<>(scene, key, recorder);
+    }
+
+    /** Restarts the bound of liveness, which is meant for one call. An action may have a hundred. */
+    private void advance(Recorder recorder, String key) {
+        if (System.nanoTime() - actionBegan > SLOW_NANOS) {
+            recorder.note(key, "advances", "");
+            System.out.println("advances");
+        }
     }
 
     private static void act(Recorded<Scene> scene) {

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * input       effect                                              output
  *             every 100 ms                                        status ACKNOWLEDGED OLDEST_OPEN NEWEST ALL_SERVED
  *             after the loss of a session                         lost
+ *             when a slow action of mixed completes a part        advances
  * hold        workers keep their next grants for a while          hold WORKERS_THAT_HOLD
  * grants      counts the grants of all workers so far             grants NUMBER
  * take        a client waits at the process's abandoned queue     take 0

@@ -35,6 +35,16 @@ class MixedCheckerTest {
         assertThat(verdict(open + "; 5-30 r run/fault:halves(0)")).isEqualTo(Verdict.VALID);
     }
 
+    @Test
+    void slowAction_hangsOnlyIfOnePartExceedsTheBound() {
+        String slow = ACTIONS.formatted(60, "invoke") + "; 20-20 a advances note";
+
+        assertThat(verdict(slow + "; 40-40 a advances note")).isEqualTo(Verdict.VALID);
+        assertThat(verdict(slow)).isEqualTo(Verdict.VIOLATION);
+        assertThat(verdict(slow + "; 50-50 a advances note")).isEqualTo(Verdict.VIOLATION);
+        assertThat(verdict(slow + "; 40-40 b run/other:advances note")).isEqualTo(Verdict.VIOLATION);
+    }
+
     private static Verdict verdict(String calls, String... cached) {
         History history = Histories.parse("mixed", calls);
         List<Operation> all = new ArrayList<>(history.operations());
