@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 class ReleaseContractsIT {
     /** Tests of the public API. Those in {@code examples} read the manual of their release. */
-    private static final String SOURCES = ".*/io/holdfast/(contract/(?!examples/).*|jackson/JacksonCodecTest)\\.java";
+    private static final String SOURCES =
+            ".*/io/holdfast/(contract/(?!examples/).*|testing/SessionEnds|jackson/JacksonCodecTest)\\.java";
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
