@@ -150,7 +150,7 @@ public final class HoldfastCommand extends CommandGroup {
     }
 
     /** Returns a parser for arguments that begin with a word. It is ready sooner if it needs only one command. */
-    static CommandLine commandLine(String word) {
+    public static CommandLine commandLine(String word) {
         for (Class<?> type : HoldfastCommand.class.getAnnotation(Command.class).subcommands()) {
             Command command = type.getAnnotation(Command.class);
             if ((command.name().equals(word) || List.of(command.aliases()).contains(word))

@@ -56,7 +56,7 @@ class InputAndOutputTest {
         InputStream before = System.in;
         System.setIn(new ByteArrayInputStream(input));
         try {
-            int code = HoldfastCommand.commandLine()
+            int code = HoldfastCommand.commandLine(line.split(" ", 2)[0])
                     .setOut(new PrintWriter(out))
                     .setErr(new PrintWriter(errors))
                     .execute(line.split(" "));

@@ -158,7 +158,7 @@ class OneAddressIT {
                 certificates.certificate("root"),
                 "--key",
                 certificates.key("root"));
-        int code = HoldfastCommand.commandLine()
+        int code = HoldfastCommand.commandLine(line.split(" ", 2)[0])
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(output, true))
                 .execute(Stream.concat(Stream.of(line.split(" ")), options.map(String::valueOf))

@@ -66,7 +66,7 @@ class DumpAndLoadTest {
     private static Result run(String line) {
         StringWriter out = new StringWriter();
         StringWriter errors = new StringWriter();
-        int code = HoldfastCommand.commandLine()
+        int code = HoldfastCommand.commandLine(line.split(" ", 2)[0])
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(errors))
                 .execute((line + " -e " + holdfast.cluster().connectString()).split(" "));

@@ -37,7 +37,7 @@ class DumpRightsTest {
 
     private String run(String line, int expectedCode) {
         StringWriter out = new StringWriter();
-        int code = HoldfastCommand.commandLine()
+        int code = HoldfastCommand.commandLine(line.split(" ", 2)[0])
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(errors))
                 .execute((line + " -e " + holdfast.cluster().connectString()).split(" "));

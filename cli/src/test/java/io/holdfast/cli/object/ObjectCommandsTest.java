@@ -49,7 +49,7 @@ class ObjectCommandsTest {
     private static String run(String line, String... arguments) {
         StringWriter output = new StringWriter();
         String[] words = (line + " --endpoints " + holdfast.cluster().connectString()).split(" ");
-        int code = HoldfastCommand.commandLine()
+        int code = HoldfastCommand.commandLine(words[0])
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(output, true))
                 .execute(Stream.of(words, arguments).flatMap(Stream::of).toArray(String[]::new));

@@ -43,7 +43,7 @@ class SecurityCommandsTest {
                 + " --config @/holdfast.yaml";
         try {
             System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));
-            int code = HoldfastCommand.commandLine()
+            int code = HoldfastCommand.commandLine(line.split(" ", 2)[0])
                     .setOut(new PrintWriter(output, true))
                     .setErr(new PrintWriter(line.startsWith("tls init --client") ? new StringWriter() : output, true))
                     .execute(Stream.of(full.split(" "))
