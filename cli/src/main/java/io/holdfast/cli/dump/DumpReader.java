@@ -66,7 +66,7 @@ final class DumpReader {
         boolean isEmpty = true;
         for (Optional<String> text = lines.next(); text.isPresent(); line++, text = lines.next()) {
             if (!text.get().isBlank()) {
-                apply(new Fields(ValueReader.parse(text.get())));
+                apply(fields(text.get()));
                 isEmpty = false;
                 postponedCharacters += text.get().length();
             }
@@ -77,6 +77,19 @@ final class DumpReader {
         end();
         if (needsEnd || isEmpty) {
             throw incomplete();
+        }
+    }
+
+    private static Fields fields(String text) {
+        try {
+            return new Fields(ValueReader.parse(text));
+        } catch (IllegalArgumentException e) {
+            String line = text.strip();
+            if (line.startsWith("{") && line.endsWith("}") && !line.contains("\r")) {
+                throw e;
+            }
+            throw new IllegalArgumentException(
+                    e.getMessage() + "; each line must be one JSON object, and end with LF or CRLF", e);
         }
     }
 

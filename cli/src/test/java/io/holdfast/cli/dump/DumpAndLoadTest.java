@@ -345,6 +345,8 @@ class DumpAndLoadTest {
             {"key":1,"value":1}                | line 4: the dump is incomplete
             {"holdfast_dump":1}                | line 3: the dump is incomplete
             {"key":1,"val                      | is not JSON
+            [                                  | Array; each line must be one JSON object
+            {"key":1,"value":NaN}              | token 'NaN'. Nothing
             {"key":1}                          | the field 'value' is missing
             {"key":1,"value":1,"tll":"1s"}     | 3: 'tll' is not a field
             {"key":1,"value":1,"ttl":5}        | is not a positive duration

@@ -51,7 +51,7 @@ public final class Fields {
         if (json instanceof Integer number && number >= 0) {
             return number;
         }
-        throw wrong(json, "a whole number from 0 to 2^31-1");
+        throw wrong(json, "a whole number from 0 to 2^31-1, without quotes or a point");
     }
 
     public boolean flag(String name) {

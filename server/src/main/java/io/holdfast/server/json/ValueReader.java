@@ -63,11 +63,13 @@ public record ValueReader(@Nullable ToLongFunction<String> ids) {
             }
             return value;
         } catch (JsonProcessingException e) {
+            // Users cannot follow Jackson's advice about its own settings.
+            String cause =
+                    e.getOriginalMessage().replaceFirst("(: enable `| \\(start marker| \\(not recognized).*", "");
             String line = e.getLocation() == null || text.indexOf('\n') < 0
                     ? ""
                     : " in line " + e.getLocation().getLineNr();
-            throw new IllegalArgumentException(
-                    Fields.excerpt(text) + " is not JSON" + line + ": " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException(Fields.excerpt(text) + " is not JSON" + line + ": " + cause, e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
