@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleaseContractsIT {
     /** Tests of the public API. Those in {@code examples} read the manual of their release. */
     private static final String SOURCES =
-            ".*/io/holdfast/(contract/(?!examples/).*|testing/SessionEnds|jackson/JacksonCodecTest)\\.java";
+            ".*/io/holdfast/(contract/(?!examples/).*|testing/(SessionEnds|Administrator)|jackson/JacksonCodecTest)\\.java";
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
