@@ -45,9 +45,6 @@ final class CheckPass implements Pass {
 
     private final Set<String> obsolete = new LinkedHashSet<>();
 
-    /** The number of further items that the current queue takes. */
-    private long room;
-
     private boolean isShutDown;
     private boolean hasAnonymous;
 
@@ -72,6 +69,7 @@ final class CheckPass implements Pass {
     @Override
     public Supplier<Target.Found> open(String label, Parameters parameters, long ttlNanos) {
         rules.check(parameters);
+        quotas.exempt(parameters);
         if (Target.isAnonymous(label)) {
             if (!hasAnonymous) {
                 hasAnonymous = true;
@@ -158,7 +156,6 @@ final class CheckPass implements Pass {
         if (counted.size() < Dump.REFERRED ? !counted.add(container.label) : existing != Load.Existing.REFUSE) {
             quotas.skip(container);
         }
-        room = Long.MAX_VALUE;
         isShutDown = false;
         if (!container.isNew() && container.parameters.hasQueue()) {
             beginExistingQueue(container);
@@ -196,11 +193,6 @@ final class CheckPass implements Pass {
         }
         checkParameters(container);
         isShutDown = isShutDown(found);
-        long used = found.getQueue().getSize() + found.getQueue().getDelayed();
-        long maxsize = found.getParameters().getQueue().getMaxsize();
-        if (existing == Load.Existing.MERGE && used > 0 && maxsize > 0) {
-            room = maxsize - used;
-        }
     }
 
     private static boolean isShutDown(Inspection queue) {
@@ -216,8 +208,6 @@ final class CheckPass implements Pass {
             isShutDown = true;
         } else if (isShutDown) {
             throw new IllegalArgumentException("the queue is shut down");
-        } else if (room-- <= 0) {
-            throw Load.queueIsFull();
         }
     }
 

@@ -22,6 +22,11 @@ final class ContainerWriter {
     private final Target container;
     private final ContentAdapter contents;
     private final boolean mayExpire;
+    private final boolean isFresh;
+
+    /** True for a bounded queue that has other items. Each item goes alone, into the room that consumers make. */
+    private final boolean keepsMaxsize;
+
     private final Batch<MapEntry> entries;
 
     /** The TTL or the delay that the lines of the batch share. */
@@ -39,13 +44,16 @@ final class ContainerWriter {
             Target container,
             ContentAdapter contents,
             boolean mayExpire,
+            boolean keepsMaxsize,
             long line) {
         this.requests = requests;
         this.window = window;
         this.container = container;
         this.contents = contents;
         this.mayExpire = mayExpire;
-        this.entries = new Batch<>(contents.batch, Batch.BYTES);
+        this.isFresh = container.isFresh();
+        this.keepsMaxsize = keepsMaxsize;
+        this.entries = new Batch<>(keepsMaxsize ? 1 : contents.batch, Batch.BYTES);
         this.lastLine = line;
     }
 
@@ -87,12 +95,17 @@ final class ContainerWriter {
     }
 
     private boolean maySplit(List<MapEntry> batch) {
-        return contents.shape.takesKeys() && !container.isNew() && batch.size() > 1;
+        return contents.shape.takesKeys() && !isFresh && batch.size() > 1;
     }
 
     /** Sends entries, and returns the wait for them. If they replace too large values, it sends each half. */
     private Runnable update(List<MapEntry> batch, long ttlNanos) {
-        Runnable await = send(command -> contents.load(command, batch, ttlNanos, container.isNew()));
+        Runnable await = send(command -> {
+            contents.load(command, batch, ttlNanos, isFresh);
+            if (keepsMaxsize && command.getQueue().hasPut()) {
+                command.getQueueBuilder().getPutBuilder().clearBeyondMaxsize();
+            }
+        });
         return () -> {
             try {
                 await.run();

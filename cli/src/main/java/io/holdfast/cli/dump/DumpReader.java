@@ -174,7 +174,11 @@ final class DumpReader {
     }
 
     private long id(String label) {
-        return declared(label).id();
+        Target target = declared(label);
+        if (!target.isAnswered()) { // its creation may need the quota that the earlier lines free
+            catchUp();
+        }
+        return target.id();
     }
 
     private Target declared(String label) {

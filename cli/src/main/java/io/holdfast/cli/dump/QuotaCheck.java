@@ -4,6 +4,7 @@ package io.holdfast.cli.dump;
 import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Allowance;
+import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.QuotaRoom;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.contents.ContentAdapter;
@@ -73,13 +74,27 @@ final class QuotaCheck {
         }
     }
 
-    /** Begins a container. Its present contents count as removed, unless the load appends to them. */
+    /** Leaves out the anonymous objects that these parameters are the first to store. */
+    void exempt(Parameters parameters) {
+        unstored.remove(Load.partner(parameters));
+        exempt(parameters.getAttachment());
+    }
+
+    private void exempt(Value value) {
+        if (!unstored.isEmpty()) {
+            ValueRules.references(value).forEach(object -> unstored.remove(object.value()));
+        }
+    }
+
+    /** Begins a container. Its present contents count as removed, unless the load appends to a list. */
     void begin(Target container, ContentAdapter contents, long ttlNanos, boolean merges) {
         List<Growth> quotas = quotas(container);
-        current = lasts(ttlNanos) ? quotas : List.of();
+        // Consumers may take the old and the new items during the load.
+        boolean mayDrain = merges && !container.isNew() && container.parameters.hasQueue();
+        current = lasts(ttlNanos) && !mayDrain ? quotas : List.of();
         clears = !merges && contents.shape != Shape.SINGLE && contents.shape != Shape.CELLS;
         grow(current, contents.emptyUsage(), 0, container.line);
-        if (!container.isNew() && !(merges && contents.shape == Shape.SEQUENCE)) {
+        if (mayDrain || (!container.isNew() && !(merges && contents.shape == Shape.SEQUENCE))) {
             Allowance used = container.allowance();
             grow(
                     quotas,
@@ -96,6 +111,7 @@ final class QuotaCheck {
 
     void add(Target container, ContentAdapter contents, Entry entry, long line) {
         if (current.isEmpty()) {
+            exempt(entry.value());
             return;
         }
         long bytes = 0;
@@ -108,6 +124,8 @@ final class QuotaCheck {
                     grow(current, RowUsage.OBJECT_BYTES, 1, line);
                 }
             }
+        } else {
+            exempt(entry.value());
         }
         if (contents.shape.takesKeys() || contents.shape == Shape.SINGLE) {
             bytes -= replace(container, contents.shape == Shape.SET ? entry.value() : entry.key(), (int) bytes);

@@ -33,6 +33,7 @@ final class Target {
 
     private final Supplier<Found> pending;
     private @Nullable Found opened;
+    private long sections;
 
     Target(String label, Parameters parameters, long line, Supplier<Found> pending) {
         this.label = label;
@@ -70,6 +71,19 @@ final class Target {
 
     boolean isNew() {
         return opened().isNew();
+    }
+
+    boolean isAnswered() {
+        return opened != null;
+    }
+
+    void beginSection() {
+        sections++;
+    }
+
+    /** Returns whether the object is new, and no earlier section of the dump has filled it. */
+    boolean isFresh() {
+        return isNew() && sections <= 1;
     }
 
     Allowance allowance() {

@@ -3,11 +3,13 @@ package io.holdfast.cli.dump;
 
 import io.holdfast.client.errors.ObjectMismatchException;
 import io.holdfast.client.errors.PermissionDeniedException;
+import io.holdfast.client.errors.ResourceExhaustedException;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ExpireObject;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.QueueInspection;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
@@ -68,7 +70,7 @@ final class WritePass implements Pass {
         boolean mayDiffer = command.hasOpen() && Load.hasPartner(parameters);
         return () -> {
             try {
-                Opened opened = reply.get().getOpened();
+                Opened opened = awaitCreation(reply, command).getOpened();
                 return new Target.Found(opened.getObject(), opened.getCreated(), Target.UNCHECKED);
             } catch (ObjectMismatchException e) { // each load creates an anonymous partner again
                 Inspection found = mayDiffer ? requests.inspect(label).get() : null;
@@ -78,6 +80,22 @@ final class WritePass implements Pass {
                 return new Target.Found(found.getObject(), false, Target.UNCHECKED);
             }
         };
+    }
+
+    /** Tries again after the earlier lines, because anonymous objects use their creator's quota until they are stored. */
+    private Reply awaitCreation(Supplier<Reply> reply, Command.Builder command) {
+        try {
+            return reply.get();
+        } catch (ResourceExhaustedException e) {
+            if (!e.bound().equals("quota")) {
+                throw e;
+            }
+            if (writer != null) {
+                writer.flush();
+            }
+            window.awaitAll();
+            return requests.send(command.build()).get();
+        }
     }
 
     @Override
@@ -92,9 +110,10 @@ final class WritePass implements Pass {
     public Optional<ContentAdapter> begin(Target container, long ttlNanos, long line) {
         finishContainer();
         existing.check(container.label, container.isNew());
-        boolean replaces = !container.isNew() && existing == Load.Existing.REPLACE;
+        container.beginSection();
+        boolean replaces = !container.isFresh() && existing == Load.Existing.REPLACE;
         boolean hasTtl = ttlNanos != 0 && (replaces || container.isNew());
-        if (hasTtl || replaces) {
+        if (hasTtl || (replaces && !container.isNew())) {
             setTtl(container, 0);
         }
         if (hasTtl && container.line != line) {
@@ -104,13 +123,22 @@ final class WritePass implements Pass {
         }
         Optional<ContentAdapter> contents = container.contents(requests);
         if (contents.isPresent()) {
-            writer =
-                    new ContainerWriter(requests, window, container, contents.get(), hasTtl && container.isNew(), line);
+            boolean mayExpire = hasTtl && container.isNew();
+            boolean keepsMaxsize = !replaces && isBoundedQueueInUse(container);
+            writer = new ContainerWriter(requests, window, container, contents.get(), mayExpire, keepsMaxsize, line);
             if (replaces) {
                 writer.clear();
             }
         }
         return contents;
+    }
+
+    private boolean isBoundedQueueInUse(Target container) {
+        if (container.isNew() || container.parameters.getQueue().getMaxsize() <= 0) {
+            return false;
+        }
+        QueueInspection queue = requests.inspect(container.label).get().getQueue();
+        return queue.getSize() + queue.getDelayed() > 0;
     }
 
     @Override

@@ -135,6 +135,50 @@ class DumpAndLoadTest {
         assertThat(run("dump " + kind + "/").out()).isEqualTo(dump);
     }
 
+    @Test
+    void secondSection_ofADeclaredObject_seesTheFirst() throws IOException {
+        String array = """
+                {"declare":"second/a","parameters":{"array":{"typecode":"b","length":"2"}}}
+                {"object":"second/a","parameters":{"array":{"typecode":"b","length":"2"}}}
+                {"index":0,"cells":[1,2]}
+                {"object":"second/a","parameters":{"array":{"typecode":"b","length":"2"}}}
+                {"index":0,"cells":[0,0]}
+                """;
+        assertThat(load(array, " --merge").errors()).isEmpty();
+        assertThat(run("get second/a 1").out()).isEqualTo("0\n");
+
+        String list = """
+                {"declare":"second/l","parameters":{"list":{}}}
+                {"object":"second/l","parameters":{"list":{}}}
+                {"value":1}
+                """.repeat(2);
+        assertThat(load(list + list.replace("second/l", "~1"), " --replace").errors())
+                .isEmpty();
+        assertThat(client.list("second/l").size()).isEqualTo(1);
+    }
+
+    @Test
+    void quota_leavesOutObjectsThatAreStoredElsewhereFirst() throws IOException {
+        run("quota set later/ --objects 1");
+        String text = """
+                {"declare":"~1","parameters":{"list":{}}}
+                {"declare":"~2","parameters":{"list":{}}}
+                {"object":"first/l","parameters":{"list":{}},"attachment":{"$object":"~2"}}
+                {"value":{"$object":"~1"}}
+                {"object":"later/l","parameters":{"list":{}}}
+                {"value":[{"$object":"~1"},{"$object":"~2"}]}
+                """;
+        assertThat(load(text, "").errors()).isEmpty();
+    }
+
+    @Test
+    void quota_ofAMergedQueue_isLeftToTheCluster() throws IOException {
+        client.queue("drained/q");
+        run("quota set drained/ --bytes 1KiB");
+        String text = "{\"object\":\"drained/q\",\"parameters\":{\"queue\":{}}}\n" + "{\"value\":1}\n".repeat(99);
+        assertThat(load(text, " --merge").errors()).contains("quota").doesNotContain("Nothing was loaded");
+    }
+
     private static long usage(String prefix) {
         return Long.parseLong(run("usage -o json " + prefix).out().replaceFirst("(?s).*?\"bytes\":\"(\\d+).*", "$1"));
     }
@@ -284,8 +328,10 @@ class DumpAndLoadTest {
         load(text, "");
 
         assertThat(load(text, "").errors()).contains("line 1: 'twice' exists", "Nothing was loaded");
-        assertThat(load(text, " --merge").errors()).contains("line 3: the queue is full", "Nothing was loaded");
-        assertThat(run("queue size twice").out()).isEqualTo("2\n");
+        assertThat(load(text, " --merge").errors()).contains("line 3: the queue is full", "A part was loaded");
+        assertThat(load(text + "{\"value\":1}\n".repeat(9), " --merge").errors())
+                .contains("line 2: the queue is full");
+        assertThat(run("queue size twice").out()).isEqualTo("3\n");
     }
 
     @Test

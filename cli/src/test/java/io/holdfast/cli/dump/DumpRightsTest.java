@@ -106,6 +106,21 @@ class DumpRightsTest {
         assertThat(new RawSession(ann).ask(query).getNames().getAllowance().getQuotasList())
                 .extracting(QuotaRoom::getPrefix)
                 .containsExactly("ann/");
+
+        run("grant add ann read,write,create --prefix wide/ --token-file " + root, 0);
+        run("quota set ann/ --objects 10 --token-file " + root, 0);
+        StringBuilder nested = new StringBuilder("{\"object\":\"wide/l\",\"parameters\":{\"list\":{}}}\n");
+        for (int label = 0; label < 20; label++) {
+            nested.append("""
+                    {"declare":"~%d","parameters":{"list":{}}}
+                    {"value":{"$object":"~%d"}}
+                    """.formatted(label, label));
+        }
+        nested.append("""
+                {"object":"wide/m","parameters":{"list":{}},"attachment":{"$object":"~19"}}
+                """);
+        run("load " + Files.writeString(file, nested) + asAnn, 0);
+        assertThat(ann.list("wide/l").size()).isEqualTo(20);
         run("auth disable --token-file " + root, 0); // the extension compares the states without credentials
     }
 }
