@@ -82,7 +82,7 @@ final class WritePass implements Pass {
         };
     }
 
-    /** Tries again after the earlier lines, because anonymous objects use their creator's quota until they are stored. */
+    /** Tries again after the earlier lines: anonymous objects use their creator's quota until they are stored. */
     private Reply awaitCreation(Supplier<Reply> reply, Command.Builder command) {
         try {
             return reply.get();
