@@ -21,9 +21,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the contract tests of each recorded release, from the git history, against the jars of this build. */
 @Tag("nightly")
 class ReleaseContractsIT {
-    /** Tests of the public API. Those in {@code examples} read the manual of their release. */
+    /** Tests of the public API, and their fixtures. Those in {@code examples} read the manual of their release. */
     private static final String SOURCES =
-            ".*/io/holdfast/(contract/(?!examples/).*|testing/(SessionEnds|Administrator)|jackson/JacksonCodecTest)\\.java";
+            ".*/io/holdfast/(contract/(?!examples/).*"
+ + "|testing/(SessionEnds|Administrator)|jackson/JacksonCodecTest)\\.java";
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
