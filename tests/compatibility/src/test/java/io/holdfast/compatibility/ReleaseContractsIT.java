@@ -22,9 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 class ReleaseContractsIT {
     /** Tests of the public API, and their fixtures. Those in {@code examples} read the manual of their release. */
-    private static final String SOURCES =
-            ".*/io/holdfast/(contract/(?!examples/).*"
- + "|testing/(SessionEnds|Administrator)|jackson/JacksonCodecTest)\\.java";
+    private static final String SOURCES = ".*/io/holdfast/(contract/(?!examples/).*"
+            + "|testing/(SessionEnds|Administrator)|jackson/JacksonCodecTest)\\.java";
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
