@@ -36,6 +36,7 @@
     <module>examples</module>
     <module>tests/contracts</module>
     <module>cli</module>
+    <module>modules/embedded</module>
     <module>chaos-tests</module>
     <module>bench/driver</module>
     <module>bench</module>
@@ -210,6 +211,11 @@
       <dependency>
         <groupId>io.holdfast</groupId>
         <artifactId>holdfast-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.holdfast</groupId>
+        <artifactId>holdfast-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -11,6 +11,7 @@
 
   <logger name="io.holdfast" level="WARN"/>
   <logger name="org.apache.ratis" level="ERROR"/>
+  <logger name="io.holdfast.embedded.shaded.org.apache.ratis" level="ERROR"/>
 
   <root level="WARN">
     <appender-ref ref="console"/>

@@ -113,7 +113,7 @@
               <goal>javadoc-no-fork</goal>
             </goals>
             <configuration>
-              <sourcepath>../client/src/main/java;../modules/test-cluster/src/main/java;../modules/jackson/src/main/java;../modules/telemetry/src/main/java;../modules/shedlock/src/main/java;../modules/spring-integration/src/main/java;../modules/spring-boot-starter/src/main/java</sourcepath>
+              <sourcepath>../client/src/main/java;../modules/embedded/src/main/java;../modules/test-cluster/src/main/java;../modules/jackson/src/main/java;../modules/telemetry/src/main/java;../modules/shedlock/src/main/java;../modules/spring-integration/src/main/java;../modules/spring-boot-starter/src/main/java</sourcepath>
               <excludePackageNames>io.holdfast.client.internal.*,io.holdfast.spring.boot.internal</excludePackageNames>
               <outputDirectory>${project.build.directory}/share</outputDirectory>
               <doctitle>Holdfast ${project.version}</doctitle>

@@ -35,6 +35,11 @@
       </dependency>
       <dependency>
         <groupId>io.holdfast</groupId>
+        <artifactId>holdfast-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.holdfast</groupId>
         <artifactId>holdfast-test-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -50,6 +50,11 @@
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-embedded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
       <artifactId>holdfast-test-cluster</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli.node;
 
-import io.holdfast.cli.common.ExitCode;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.cli.common.TextTable;
 import io.holdfast.server.config.ClusterConfig;
@@ -10,6 +9,7 @@ import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.Ports;
+import io.holdfast.server.node.GuestNode;
 import io.holdfast.server.node.Node;
 import io.holdfast.server.node.NodeStartException;
 import io.holdfast.server.node.Polling;
@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,7 +79,7 @@ public final class DevCommand extends Subcommand {
                 config = privateNode.configure(config);
             }
             serve(config, () -> cleanUp(folder));
-            return ExitCode.FAILED; // after a signal, the shutdown hook ends the process with 0
+            return Node.FATAL_EXIT_CODE; // after a signal, the shutdown hook ends the process with 0
         } finally {
             cleanUp(folder);
         }
@@ -97,27 +98,31 @@ public final class DevCommand extends Subcommand {
     private void serve(NodeConfig config, Runnable afterClose)
             throws IOException, NodeStartException, InterruptedException {
         Ports.requireFree(config.self());
-        Node node = Node.start(config);
+        CountDownLatch failed = new CountDownLatch(1);
+        GuestNode guest = GuestNode.start(config, failure -> failed.countDown());
+        Node node = guest.node();
         NodeShutdown shutdown = NodeShutdown.onSignal(node, afterClose);
         try {
-            if (!Polling.within(PATIENCE, node::isServing)) {
+            if (!Polling.within(PATIENCE, () -> node.isServing() || guest.isStopping())) {
                 throw new CommandFailedException("the node is not ready after a minute: " + node.notReady());
             }
-            if (privateNode != null) {
-                privateNode.announce(config);
-            } else {
-                report(config);
+            if (!guest.isStopping()) {
+                announce(config);
             }
-            node.awaitTermination();
+            failed.await();
         } catch (CommandFailedException | IOException e) {
-            node.close();
+            guest.close();
             throw e;
         } finally {
             shutdown.nodeEndedByItself();
         }
     }
 
-    private void report(NodeConfig config) {
+    private void announce(NodeConfig config) throws IOException {
+        if (privateNode != null) {
+            privateNode.announce(config);
+            return;
+        }
         MemberConfig self = config.self();
         String console = config.security().url(self.advertised().http());
         print(

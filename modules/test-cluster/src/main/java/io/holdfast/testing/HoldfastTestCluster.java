@@ -20,9 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -78,7 +76,6 @@ public final class HoldfastTestCluster implements AutoCloseable {
     private final ClusterConfig config;
     private final List<String> names;
     private final LocalNodes nodes = new LocalNodes();
-    private final Map<String, TestClusterException> faults = new ConcurrentSkipListMap<>();
     private final ClusterConnection admin;
     private final StateComparison hashes;
     private final List<HoldfastClient> clients = new ArrayList<>();
@@ -164,18 +161,7 @@ public final class HoldfastTestCluster implements AutoCloseable {
     }
 
     private void startNode(String name) throws NodeStartException {
-        nodes.start(config.forNode(name), (why, cause) -> {
-            TestClusterException stopped =
-                    new TestClusterException("The node " + name + " stopped itself: " + why + ".", cause);
-            // While a node closes, its parts may find each other closed.
-            if (!nodes.isStopped(name) && faults.putIfAbsent(name, stopped) == null) {
-                // Close it in another thread: this one belongs to the node, and closing waits for the node's threads.
-                Thread closing = new Thread(() -> nodes.stop(name), "closing-" + name);
-                closing.setDaemon(true);
-                closing.start();
-            }
-            throw stopped;
-        });
+        nodes.startGuest(config.forNode(name));
     }
 
     /**
@@ -183,7 +169,8 @@ public final class HoldfastTestCluster implements AutoCloseable {
      * ports.
      */
     private boolean mayHaveLostPort(Exception failure) {
-        return failure instanceof NodeStartException || !faults.isEmpty();
+        return failure instanceof NodeStartException
+                || names.stream().anyMatch(name -> nodes.failure(name).isPresent());
     }
 
     // ---- clients --------------------------------------------------------------------------------
@@ -358,9 +345,12 @@ public final class HoldfastTestCluster implements AutoCloseable {
     }
 
     private void requireNoFault() {
-        faults.values().stream().findFirst().ifPresent(fault -> {
-            throw new TestClusterException(String.valueOf(fault.getMessage()), fault);
-        });
+        for (String name : names) {
+            nodes.failure(name).ifPresent(fault -> {
+                throw new TestClusterException(
+                        "The node " + name + " stopped itself: " + fault.reason() + ".", fault.cause());
+            });
+        }
     }
 
     @Override

@@ -118,7 +118,7 @@ public final class ConfigReader {
                 .config();
     }
 
-    private static Checked check(Yaml.Mapping document, ConfigSource source, Optional<String> node) {
+    static Checked check(Yaml.Mapping document, ConfigSource source, Optional<String> node) {
         Section root = Section.of(document, KEYS, source);
         ClusterConfig config = cluster(source, root);
         source.requireAllUsed();

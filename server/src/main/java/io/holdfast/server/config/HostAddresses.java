@@ -82,6 +82,12 @@ public final class HostAddresses {
                 "networkaddress.cache.negative.ttl", System.getProperty("sun.net.inetaddr.negative.ttl", "1"));
     }
 
+    /** Returns whether the JVM caches addresses for 10 s or more, as it does by default. */
+    public static boolean isCacheOfJvmLong() {
+        String seconds = Security.getProperty("networkaddress.cache.ttl");
+        return !(seconds != null ? seconds : System.getProperty("sun.net.inetaddr.ttl", "")).matches("\\d");
+    }
+
     /** Returns whether the host is an IP address. */
     public static boolean isLiteral(String host) {
         return host.contains(":") || InetAddresses.isInetAddress(host);
@@ -148,11 +154,17 @@ public final class HostAddresses {
         names.values().forEach(name -> name.listeners.remove(listener));
     }
 
+    /** Ends the thread of each name without a listener after its next pause, unless the name is used again. */
+    public synchronized void release() {
+        names.values().forEach(name -> name.unused = UNUSED_LOOK_UPS);
+    }
+
     private Name use(String host) {
         Name name = names.computeIfAbsent(host, absent -> new Name());
         name.unused = 0;
         if (!name.hasThread) {
-            NodeThreads.create("names-" + host, () -> follow(host, name)).start();
+            NodeThreads.create(NodeThreads.SHARED, "names-" + host, () -> follow(host, name))
+                    .start();
             name.hasThread = true;
             name.progressAt = System.nanoTime();
         }

@@ -12,11 +12,11 @@ import java.util.Map;
 public record MemoryBudget(long bytes, boolean isStated) {
     public static final MemoryBudget DEFAULT = new MemoryBudget(1L << 30, false);
 
-    private static final String VARIABLE = "HOLDFAST_MEMORY";
+    public static final String VARIABLE = "HOLDFAST_MEMORY";
     private static final String HEAP = "holdfast.node-heap";
     private static final long MIB = 1 << 20;
-    private static final long MIN_BYTES = 512 * MIB;
-    private static final long MAX_BYTES = 1L << 40;
+    public static final long MIN_BYTES = 512 * MIB;
+    public static final long MAX_BYTES = 1L << 40;
 
     /** Part of a budget that cannot shrink: the JVM, its compiled code, and room for the largest requests. */
     private static final long FIXED_BYTES = 384 * MIB;

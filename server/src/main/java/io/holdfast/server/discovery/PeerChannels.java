@@ -4,14 +4,20 @@ package io.holdfast.server.discovery;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.remote.ReconnectingChannel;
+import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.tls.TlsContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Channels to the client ports of other nodes, one for each name. Safe for any thread. */
 final class PeerChannels implements AutoCloseable {
@@ -20,6 +26,11 @@ final class PeerChannels implements AutoCloseable {
     private final Map<String, Open> channels = new HashMap<>();
     private final Optional<PortTls> tls;
     private final HostAddresses names;
+
+    /** Thread of all channels. The default pools of gRPC belong to the whole JVM, and would outlive the node. */
+    private final SingleThreadIoEventLoop loop =
+            new SingleThreadIoEventLoop(null, NodeThreads.forEventLoops("peer-calls"), NioIoHandler.newFactory());
+
     private boolean closed;
 
     PeerChannels(Optional<PortTls> tls, HostAddresses names) {
@@ -51,9 +62,13 @@ final class PeerChannels implements AutoCloseable {
     }
 
     @SuppressWarnings("deprecation") // the replacement is a registry of resolvers for the whole process
-    private static ManagedChannel connect(Endpoint address, MemberResolver resolver, Optional<TlsContext> context) {
-        NettyChannelBuilder channel =
-                NettyChannelBuilder.forAddress(address.host(), address.port()).nameResolverFactory(resolver);
+    private ManagedChannel connect(Endpoint address, MemberResolver resolver, Optional<TlsContext> context) {
+        NettyChannelBuilder channel = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .nameResolverFactory(resolver)
+                .eventLoopGroup(loop)
+                .channelType(NioSocketChannel.class)
+                .directExecutor()
+                .offloadExecutor(loop);
         context.ifPresentOrElse(secure -> channel.sslContext(secure.forChannel()), channel::usePlaintext);
         return channel.build();
     }
@@ -62,5 +77,6 @@ final class PeerChannels implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         channels.values().forEach(open -> open.channel().close());
+        Future<?> unused = loop.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS); // after the calls have failed
     }
 }

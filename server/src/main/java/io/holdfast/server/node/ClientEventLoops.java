@@ -179,7 +179,9 @@ final class ClientEventLoops implements AutoCloseable {
     /** Stops the threads without a grace period. */
     @Override
     public void close() {
-        Future<?> unused = accepting.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        unused = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        Future<?> unused = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        accepting
+                .shutdownGracefully(0, 1, TimeUnit.SECONDS)
+                .awaitUninterruptibly(1, TimeUnit.SECONDS); // frees the port
     }
 }

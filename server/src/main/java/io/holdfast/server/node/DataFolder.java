@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.node;
 
+import io.holdfast.server.config.ConfigInCode;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.raft.ClusterIds;
 import io.holdfast.server.raft.DamagedLogException;
@@ -15,8 +16,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -37,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class DataFolder implements AutoCloseable {
     static final String IDENTITY = "identity.properties";
     private static final String NEXT_IDENTITY = IDENTITY + ".next";
-    private static final String LOCK = "lock";
     private static final String LIBRARY = "library.tmp";
     private static final String RAFT = "raft";
     private static final String CLUSTER_ID = "cluster-id";
@@ -51,15 +49,15 @@ final class DataFolder implements AutoCloseable {
     private static final int INCARNATION_BYTES = 4;
 
     private final Path path;
-    private final FileChannel lockChannel;
+    private final FolderLock lock;
     private final Properties identity;
 
     /** Copy of the identity for readers, which must not wait while a write hangs. */
     private volatile Properties visible;
 
-    private DataFolder(Path path, FileChannel lockChannel, Properties identity) {
+    private DataFolder(Path path, FolderLock lock, Properties identity) {
         this.path = path;
-        this.lockChannel = lockChannel;
+        this.lock = lock;
         this.identity = identity;
         this.visible = (Properties) identity.clone();
     }
@@ -70,9 +68,9 @@ final class DataFolder implements AutoCloseable {
      */
     static DataFolder open(NodeConfig config) throws NodeStartException {
         Path path = config.self().data().toAbsolutePath();
-        FileChannel channel = null;
+        FolderLock lock = null;
         try {
-            channel = lock(FileTrees.createPrivate(path));
+            lock = FolderLock.acquire(FileTrees.createPrivate(path));
             loadLibrary(path);
             NewCluster.requireNotInterrupted(path);
             Properties identity = read(path);
@@ -88,36 +86,20 @@ final class DataFolder implements AutoCloseable {
                         + " folder, and restore the backup again, or run 'bin/holdfast member replace "
                         + config.self().name() + "' if the other nodes serve");
             }
-            return new DataFolder(path, channel, identity);
+            return new DataFolder(path, lock, identity);
         } catch (DamagedLogException e) {
-            close(channel);
+            close(lock);
             throw lostLog(config, path, "has a damaged Raft log: " + e.getMessage());
         } catch (IOException e) {
-            close(channel);
+            close(lock);
             throw new NodeStartException(
                     "the data folder " + path + " cannot be used: " + e + "; make it writable, or configure another"
                             + " folder",
                     e);
-        } catch (NodeStartException e) {
-            close(channel);
+        } catch (NodeStartException | RuntimeException | Error e) {
+            close(lock);
             throw e;
         }
-    }
-
-    static FileChannel lock(Path path) throws IOException, NodeStartException {
-        FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock;
-        try {
-            lock = channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            lock = null;
-        }
-        if (lock == null) {
-            channel.close();
-            throw new NodeStartException("the data folder " + path
-                    + " is used by another process; stop that process, or configure" + " another folder");
-        }
-        return channel;
     }
 
     /** Loads RocksDB, if necessary through a data folder. The caller has locked that folder. */
@@ -152,7 +134,12 @@ final class DataFolder implements AutoCloseable {
     static List<String> content(Path path) throws IOException {
         try (Stream<Path> entries = Files.list(path)) {
             return entries.map(entry -> entry.getFileName().toString())
-                    .filter(name -> !List.of(LOCK, NEXT_IDENTITY, LIBRARY, Volumes.LOST_AND_FOUND)
+                    .filter(name -> !List.of(
+                                    FolderLock.FILE,
+                                    ConfigInCode.FILE_IN_FOLDER,
+                                    NEXT_IDENTITY,
+                                    LIBRARY,
+                                    Volumes.LOST_AND_FOUND)
                             .contains(name))
                     .filter(name -> !name.endsWith(".log") && !name.endsWith(".pid"))
                     .sorted()
@@ -292,18 +279,14 @@ final class DataFolder implements AutoCloseable {
         visible = (Properties) identity.clone();
     }
 
-    private static void close(@Nullable FileChannel channel) {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-            }
+    private static void close(@Nullable FolderLock lock) {
+        if (lock != null) {
+            lock.close();
         }
     }
 
     @Override
     public void close() {
-        close(lockChannel);
+        lock.close();
     }
 }

@@ -3,10 +3,10 @@ package io.holdfast.server.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.holdfast.server.config.NodeConfig;
-import io.holdfast.server.raft.FatalErrorHandler;
 import io.holdfast.server.threads.NodeThreads;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -27,7 +27,7 @@ public final class LocalNodes implements AutoCloseable {
     /** Place of one node. Its monitor makes a stop wait for any other thread that starts or stops the node. */
     private static final class Slot {
         volatile @Nullable Node node;
-        volatile boolean isStopped;
+        volatile @Nullable GuestNode guest;
     }
 
     private Slot slot(String name) {
@@ -37,21 +37,25 @@ public final class LocalNodes implements AutoCloseable {
     /** Starts a node that stays open after a {@linkplain #fatalErrors fatal error}. Returns with its ports open. */
     public Node start(NodeConfig config) throws NodeStartException {
         String name = config.self().name();
-        return start(config, (reason, cause) -> {
-            LoggerFactory.getLogger(LocalNodes.class)
-                    .warn("node stopped itself node={} reason={}", name, reason, cause);
-            fatalErrors.add(name + ": " + reason);
-        });
-    }
-
-    /** Starts a node with a handler of its own. */
-    public Node start(NodeConfig config, FatalErrorHandler handler) throws NodeStartException {
-        Slot slot = slot(config.self().name());
+        Slot slot = slot(name);
         synchronized (slot) {
-            slot.isStopped = false;
-            Node started = Node.start(config, handler);
+            Node started = Node.start(config, (reason, cause) -> {
+                LoggerFactory.getLogger(LocalNodes.class)
+                        .warn("node stopped itself node={} reason={}", name, reason, cause);
+                fatalErrors.add(name + ": " + reason);
+            });
             slot.node = started;
             return started;
+        }
+    }
+
+    /** Starts a node that closes itself after a {@linkplain #failure fatal error}, as a node in an application does. */
+    public void startGuest(NodeConfig config) throws NodeStartException {
+        Slot slot = slot(config.self().name());
+        synchronized (slot) {
+            GuestNode started = GuestNode.start(config, failure -> {});
+            slot.guest = started;
+            slot.node = started.node();
         }
     }
 
@@ -59,18 +63,20 @@ public final class LocalNodes implements AutoCloseable {
     public void stop(String name) {
         Slot slot = slot(name);
         synchronized (slot) {
-            slot.isStopped = true;
+            GuestNode guest = slot.guest;
             Node running = slot.node;
             slot.node = null;
-            if (running != null) {
+            if (guest != null) {
+                guest.close();
+            } else if (running != null) {
                 running.close();
             }
         }
     }
 
-    /** Returns whether a stop of the node has begun since its last start began. */
-    public boolean isStopped(String name) {
-        return slot(name).isStopped;
+    /** Returns the fatal error of the last guest with that name. */
+    public Optional<GuestNode.Failure> failure(String name) {
+        return Optional.ofNullable(slot(name).guest).flatMap(GuestNode::failure);
     }
 
     /** Returns the node, or null if it does not run. */
@@ -103,7 +109,7 @@ public final class LocalNodes implements AutoCloseable {
         return node == null ? "stopped" : node.notReady();
     }
 
-    /** Returns the fatal errors of the nodes without a handler of their own, each as "n1: reason". */
+    /** Returns the fatal errors of the nodes that are no guests, each as "n1: reason". */
     public List<String> fatalErrors() {
         return List.copyOf(fatalErrors);
     }

@@ -14,7 +14,6 @@ import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.SnapshotView;
 import io.holdfast.statemachine.store.Store;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -62,10 +61,10 @@ public final class NewCluster {
      * @throws NodeStartException if the folder is not empty or in use, or if the clock is behind
      * @throws IOException if the backup is damaged; the folder stays empty then
      */
-    @SuppressWarnings("try") // the channel only holds the lock
+    @SuppressWarnings("try") // the lock is only held
     public BackupFile.Summary restore(Path backup) throws IOException, NodeStartException {
         FileTrees.createPrivate(data);
-        try (FileChannel lock = DataFolder.lock(data)) {
+        try (FolderLock lock = FolderLock.acquire(data)) {
             requireEmpty();
             DataFolder.loadLibrary(data);
             FileTrees.createPrivate(building);
@@ -102,7 +101,7 @@ public final class NewCluster {
      *
      * @throws NodeStartException if the folder is in use or has no usable log, or if the clock is behind
      */
-    @SuppressWarnings("try") // the channel only holds the lock
+    @SuppressWarnings("try") // the lock is only held
     public Path recover() throws IOException, NodeStartException {
         if (Seed.index(data.resolve(Seed.FOLDER)) >= 0) {
             return data.resolve(ARCHIVE + Seed.index(data.resolve(Seed.FOLDER)));
@@ -110,7 +109,7 @@ public final class NewCluster {
         if (!Files.exists(staged)) {
             stageOwnState();
         }
-        try (FileChannel lock = DataFolder.lock(data)) {
+        try (FolderLock lock = FolderLock.acquire(data)) {
             FileTrees.delete(building);
             Path archive = FileTrees.createPrivate(data.resolve(ARCHIVE + Seed.index(staged)));
             for (String name : DataFolder.content(data)) {

@@ -39,7 +39,6 @@ import io.holdfast.server.raft.GroupMembership;
 import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.RaftObservers;
-import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.watch.Watches;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -62,7 +61,7 @@ public final class Node implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final long TRANSFER_MILLIS = 1_500;
-    private static final long JOINING_MILLIS = 1_500;
+    private static final Duration JOINING_PATIENCE = Duration.ofMillis(1_500);
 
     private final NodeConfig config;
     private final FatalErrorHandler fatalErrors;
@@ -82,13 +81,14 @@ public final class Node implements AutoCloseable {
     private final NodeMetrics nodeMetrics;
     private final GrpcHealth grpcHealth = new GrpcHealth();
     private final ClientPort clients;
+    private final JoiningThread joining;
     private final RaftSlot raft = new RaftSlot();
     private final CountDownLatch terminated = new CountDownLatch(1);
 
     private @Nullable HttpPort http;
-    private @Nullable Thread joining;
     private @Nullable Housekeeper housekeeper;
     private volatile boolean closed;
+    private volatile boolean isolated;
 
     private Node(NodeConfig config, DataFolder folder, FatalErrorHandler fatalErrors) {
         this.config = config;
@@ -100,10 +100,11 @@ public final class Node implements AutoCloseable {
                 fatalErrors.stop(reason, cause);
             }
         };
+        this.joining = new JoiningThread(config.self().name(), this::join);
+        this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
         this.security = raft.security(config, metrics);
         this.peers = new PeerDiscovery(config, security.tls().client(), folder::cluster, this::members);
         this.membership = new MembershipCheck(folder, config.members().size(), peers::identities);
-        this.disk = new DiskGuard(config.disk(), folder.path(), this.fatalErrors);
         this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
         this.watches = new Watches(config, new WatchedView(folder, security.policy(), raft), security.audit(), metrics);
         this.view = new NodeView(config, folder, disk, security.policy(), raft, watches::count);
@@ -134,11 +135,14 @@ public final class Node implements AutoCloseable {
         } catch (ConfigException e) {
             folder.close();
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        } catch (RuntimeException | Error e) {
+            folder.close();
+            throw e;
         }
         try {
             node.open();
             return node;
-        } catch (NodeStartException | RuntimeException e) {
+        } catch (NodeStartException | RuntimeException | Error e) {
             node.close();
             throw e;
         }
@@ -153,7 +157,7 @@ public final class Node implements AutoCloseable {
             throw portInUse("raft", self.raft().toString(), e);
         }
         if (config.raft().disposable()) {
-            startJoining(); // no other node needs its ports first, and no operator needs its console
+            joining.start(); // no other node needs its ports first, and no operator needs its console
         }
         NodeOperations operations = new NodeOperations(config, view, gateway, changes, disk, memberDisks, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
@@ -168,13 +172,8 @@ public final class Node implements AutoCloseable {
         }
         if (!config.raft().disposable()) {
             openHttp(self, operations);
-            startJoining();
+            joining.start();
         }
-    }
-
-    private void startJoining() {
-        joining = NodeThreads.create("joining-" + config.self().name(), this::join);
-        joining.start();
     }
 
     private void openHttp(MemberConfig self, NodeOperations operations) throws NodeStartException {
@@ -206,7 +205,7 @@ public final class Node implements AutoCloseable {
             if (!known.isEmpty()) {
                 String problem = membership.problem();
                 if (problem.isEmpty()) {
-                    startRaft(known);
+                    joining.undisturbed(() -> startRaft(known));
                     view.found(NodeState.MEMBER);
                     recoverLog();
                 } else {
@@ -217,7 +216,7 @@ public final class Node implements AutoCloseable {
             ClusterBootstrap.Decision decision = new FirstStart(
                             config, folder, view, security.policy(), peers::identities)
                     .await(version -> gateway.leadership().raiseVersion(0, version));
-            startRaft(decision.peers());
+            joining.undisturbed(() -> startRaft(decision.peers()));
             // must be last: a leader that adds this node connects to its Raft port at once
             view.found(decision.state());
             recoverLog();
@@ -243,7 +242,7 @@ public final class Node implements AutoCloseable {
                         folder.path()),
                 new RaftObservers(fatalErrors, gateway.leadership(), watches, applying));
         synchronized (this) {
-            if (closed) {
+            if (closed || isolated) {
                 started.close();
                 return;
             }
@@ -336,6 +335,22 @@ public final class Node implements AutoCloseable {
         new MajorityGuard(pause).await(view, peers);
     }
 
+    /** Returns whether this node needs no other node to serve, as far as its data folder shows. */
+    public boolean isAlone() {
+        return config.members().size() == 1 && folder.peers().size() <= 1;
+    }
+
+    /** Stops for good to vote and to answer. Does not block, so a thread that has failed may call it. */
+    void isolate() {
+        isolated = true;
+        RaftNode now = raft.get().orElse(null);
+        if (now != null) {
+            now.isolate();
+        }
+        view.found(NodeState.STOPPING);
+        gateway.leadership().stop();
+    }
+
     /** Waits until the node is closed. */
     public void awaitTermination() throws InterruptedException {
         terminated.await();
@@ -344,7 +359,11 @@ public final class Node implements AutoCloseable {
     /** Transfers leadership, refers clients to the new leader, and stops. Takes less than five seconds. */
     @Override
     public void close() {
-        Thread thread = joining;
+        close(JOINING_PATIENCE);
+    }
+
+    /** @param patience the maximum wait for a start of Raft that is under way */
+    void close(Duration patience) {
         synchronized (this) {
             if (closed) {
                 return;
@@ -352,46 +371,28 @@ public final class Node implements AutoCloseable {
             closed = true;
         }
         view.found(NodeState.STOPPING);
-        grpcHealth.stop();
-        if (thread != null) {
-            stopJoining(thread);
+        if (isolated) { // Ratis may never close after a failure
+            Closing.inOrder(clients);
         }
-        transferLeadership();
-        gateway.leadership().stop();
-        watches.close();
-        if (housekeeper != null) {
-            housekeeper.close();
-        }
-        clients.stop();
-        closeRaft();
-        gateway.close();
-        clients.close();
-        if (http != null) {
-            http.close();
-        }
-        samples.close();
-        security.close();
-        nodeMetrics.close();
-        RatisMetrics.detach(folder.peerId().toString());
-        peers.close();
-        folder.close();
+        Closing.inOrder(
+                grpcHealth::stop,
+                () -> joining.stop(patience),
+                this::transferLeadership,
+                gateway.leadership()::stop,
+                watches,
+                housekeeper,
+                clients::stop,
+                raft.get().orElse(null),
+                gateway,
+                clients,
+                http,
+                samples,
+                security,
+                nodeMetrics,
+                () -> RatisMetrics.detach(folder.peerId().toString()),
+                peers,
+                folder);
         terminated.countDown();
-    }
-
-    /**
-     * Stops the thread that joins the cluster. It may be starting Raft, and the next start of this node needs the same
-     * ports and folder.
-     */
-    private static void stopJoining(Thread thread) {
-        thread.interrupt();
-        if (thread == Thread.currentThread()) {
-            return;
-        }
-        try {
-            thread.join(JOINING_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private void transferLeadership() {
@@ -403,17 +404,6 @@ public final class Node implements AutoCloseable {
             new GroupMembership(now).transferToMostCaughtUp(TRANSFER_MILLIS);
         } catch (IOException | RuntimeException e) {
             LOG.info("leadership not transferred; the other nodes elect a leader cause={}", e.toString());
-        }
-    }
-
-    private void closeRaft() {
-        RaftNode now = raft.get().orElse(null);
-        if (now != null) {
-            try {
-                now.close();
-            } catch (IOException | RuntimeException e) {
-                LOG.warn("closing Raft failed cause={}", e.toString());
-            }
         }
     }
 }

@@ -9,6 +9,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.holdfast.protocol.v1.Member;
 import io.holdfast.server.config.AdvertisedAddresses;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -105,15 +107,18 @@ final class Relays {
             Endpoint target = config.routeTo(node.get())
                     .map(AdvertisedAddresses.Route::client)
                     .orElseGet(() -> Endpoint.parse(address));
-            lookUp(target)
+            lookUp(target, client.eventLoop())
                     .whenCompleteAsync((found, failure) -> connect(client, node.get(), found), client.eventLoop());
         }
     }
 
-    private CompletableFuture<InetSocketAddress> lookUp(Endpoint target) {
-        return names.of(target.host())
-                .thenApply(found -> new InetSocketAddress(found.get(0), target.port()))
-                .orTimeout(CONNECT_SECONDS, TimeUnit.SECONDS);
+    private CompletableFuture<InetSocketAddress> lookUp(Endpoint target, EventLoop loop) {
+        CompletableFuture<InetSocketAddress> address =
+                names.of(target.host()).thenApply(found -> new InetSocketAddress(found.get(0), target.port()));
+        if (!address.isDone()) {
+            Future<?> unused = loop.schedule(() -> address.cancel(false), CONNECT_SECONDS, TimeUnit.SECONDS);
+        }
+        return address;
     }
 
     private void connect(Channel client, String node, @Nullable InetSocketAddress target) {

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -21,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class CandidateTimeout extends RaftProperties {
     private static final String FLAG = "firstElectionSinceStartup";
 
-    /** Addition to the minimum that this thread has read last. Ratis fails if the maximum is smaller than it. */
-    private static final ThreadLocal<TimeDuration> ADDED = new ThreadLocal<>();
+    /** Timeout of a sole member. No other node can lead, so it need not wait for one. */
+    private static final TimeDuration ALONE = TimeDuration.valueOf(20, TimeUnit.MILLISECONDS);
+
+    /** Change of the minimum that this thread has read last. Ratis fails if the maximum is smaller than it. */
+    private static final ThreadLocal<UnaryOperator<TimeDuration>> CHANGE = new ThreadLocal<>();
 
     private final LongSupplier extraNanos;
     private volatile @Nullable Attached attached;
@@ -61,11 +65,14 @@ final class CandidateTimeout extends RaftProperties {
             Attached now = attached;
             boolean isCandidate = now != null && now.division().getInfo().isCandidate();
             long millis = isCandidate ? TimeUnit.NANOSECONDS.toMillis(extraNanos.getAsLong()) : 0;
-            ADDED.set(TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS));
+            boolean isAlone = now != null
+                    && PeerSet.of(now.division().getRaftConf())
+                            .hasOnly(now.division().getId());
+            CHANGE.set(timeout -> isAlone ? ALONE : timeout.add(millis, TimeUnit.MILLISECONDS));
         } else if (!name.equals(RaftServerConfigKeys.Rpc.FIRST_ELECTION_TIMEOUT_MAX_KEY)) {
             return configured;
         }
-        TimeDuration extra = ADDED.get();
-        return extra == null ? configured : configured.add(extra);
+        UnaryOperator<TimeDuration> change = CHANGE.get();
+        return change == null ? configured : change.apply(configured);
     }
 }

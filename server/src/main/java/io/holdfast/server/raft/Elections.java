@@ -68,11 +68,13 @@ final class Elections {
 
     /** Returns whether the disk of this node allows it to lead. */
     synchronized boolean isEligible() {
-        return !stalls.isBlocked() || nanos.getAsLong() - leaderAt > LAST_RESORT_NANOS;
+        return resignedTerm != Long.MAX_VALUE
+                && (!stalls.isBlocked() || nanos.getAsLong() - leaderAt > LAST_RESORT_NANOS);
     }
 
-    void resign(long ledTerm) {
-        resignedTerm = ledTerm;
+    /** Gives up a term and all earlier ones. After {@link Long#MAX_VALUE}, this node never stands again. */
+    synchronized void resign(long ledTerm) {
+        resignedTerm = Math.max(resignedTerm, ledTerm);
     }
 
     boolean hasResigned(long ledTerm) {

@@ -138,11 +138,11 @@ public final class LiveState {
         }
     }
 
-    /** Reads the state while it stays open. Returns empty while a snapshot is being installed. */
+    /** Reads the state while it stays open. Returns empty if it is closed or broken. */
     private <T> Optional<T> read(Function<Live, T> reader) {
         storeLock.readLock().lock();
         try {
-            return Optional.ofNullable(live).map(reader);
+            return Optional.ofNullable(usable()).map(reader);
         } finally {
             storeLock.readLock().unlock();
         }

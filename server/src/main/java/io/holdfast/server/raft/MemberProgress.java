@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -17,9 +18,11 @@ import org.apache.ratis.server.RaftServer;
 /** Reports the members of the group and, on the leader, how far each has replicated the log. Safe for any thread. */
 public final class MemberProgress {
     private final RaftServer.Division division;
+    private final Supplier<List<RaftPeer>> voters;
     private final CommitTimes commits = new CommitTimes();
 
-    MemberProgress(RaftServer.Division division) {
+    MemberProgress(RaftServer.Division division, Supplier<List<RaftPeer>> voters) {
+        this.voters = voters;
         this.division = division;
     }
 
@@ -31,7 +34,7 @@ public final class MemberProgress {
     /** Returns the voters and, on the leader, the learners, in the order of their names. */
     public List<MemberStatus> members() {
         Map<String, MemberStatus> members = new TreeMap<>();
-        for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
+        for (RaftPeer peer : voters.get()) {
             members.put(
                     PeerIds.node(peer.getId()), status(peer.getRaftPeerProto()).build());
         }

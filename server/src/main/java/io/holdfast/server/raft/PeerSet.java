@@ -2,6 +2,7 @@
 package io.holdfast.server.raft;
 
 import java.util.List;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 
 /**
@@ -20,5 +21,10 @@ public record PeerSet(List<String> peers, long index, boolean isChanging) {
                         .toList(),
                 Math.max(0, configuration.getLogEntryIndex()),
                 !configuration.getPreviousPeers().isEmpty());
+    }
+
+    /** Returns whether that peer is the only member. */
+    boolean hasOnly(RaftPeerId peer) {
+        return !isChanging && peers.equals(List.of(peer.toString()));
     }
 }

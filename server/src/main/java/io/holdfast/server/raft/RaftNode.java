@@ -2,6 +2,7 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.protocol.v1.LogEnd;
+import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
 import io.holdfast.server.metrics.DiskWaits;
@@ -10,6 +11,7 @@ import io.holdfast.server.transport.SocketRpc;
 import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.RocksStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -54,8 +56,7 @@ public final class RaftNode implements AutoCloseable {
 
     private final AtomicLong calls = new AtomicLong();
     private final SnapshotWriter snapshots;
-    private final LastResult<RaftConfiguration, List<RaftPeer>> peers =
-            new LastResult<>(members -> List.copyOf(members.getCurrentPeers()));
+    private final LastResult<RaftConfiguration, List<RaftPeer>> peers = new LastResult<>(this::withAddresses);
     private final LastResult<RaftConfiguration, PeerSet> peerSet = new LastResult<>(PeerSet::of);
 
     private RaftNode(
@@ -64,7 +65,7 @@ public final class RaftNode implements AutoCloseable {
         this.server = server;
         this.state = state;
         this.division = server.getDivision(group.id());
-        this.progress = new MemberProgress(division);
+        this.progress = new MemberProgress(division, this::peers);
         this.group = group;
         this.hooks = hooks;
         this.stalls = stalls;
@@ -134,6 +135,14 @@ public final class RaftNode implements AutoCloseable {
         return peers.of(division.getRaftConf());
     }
 
+    /** A sole member has the addresses of its configuration. They reach the log when it adds a second member. */
+    private List<RaftPeer> withAddresses(RaftConfiguration members) {
+        AdvertisedAddresses own = hooks.config().self().advertised();
+        return PeerSet.of(members).hasOnly(id())
+                ? List.of(PeerIds.peer(id(), own.raft().toString(), own.client().toString()))
+                : List.copyOf(members.getCurrentPeers());
+    }
+
     public boolean isMember() {
         return division.getRaftConf().getPeer(server.getId()) != null;
     }
@@ -185,6 +194,17 @@ public final class RaftNode implements AutoCloseable {
     /** Stops the heartbeats of a term, so that the others elect a leader. It needs no disk and no lock of Ratis. */
     public void resign(long term) {
         hooks.elections().resign(term);
+    }
+
+    /** Stops for good to vote, to lead, to accept entries, and to use the state. Does not block. */
+    public void isolate() {
+        state.live.markBroken();
+        resign(Long.MAX_VALUE);
+        try {
+            server.getServerRpc().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns whether this node has resigned, and Ratis has not stepped down yet. */
@@ -244,11 +264,14 @@ public final class RaftNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         snapshots.close();
-        mark.close();
-        server.getServerRpc().close(); // Ratis closes it last, and logs an error for each request until then
-        if (server.getLifeCycleState() == LifeCycle.State.RUNNING) { // otherwise the log may not be open
-            CacheEviction.stop(division);
+        try {
+            mark.close();
+        } finally { // a disk that has failed must not keep Ratis running
+            server.getServerRpc().close(); // Ratis closes it last, and logs an error for each request until then
+            if (server.getLifeCycleState() == LifeCycle.State.RUNNING) { // otherwise the log may not be open
+                CacheEviction.stop(division);
+            }
+            server.close();
         }
-        server.close();
     }
 }

@@ -29,9 +29,6 @@ final class RaftSettings {
         snapshots(properties);
         if (config.raft().disposable()) {
             RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, true);
-            // No other node can lead, so the first election need not wait for one.
-            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, duration(Duration.ofMillis(20)));
-            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, duration(Duration.ofMillis(40)));
         }
         return properties;
     }

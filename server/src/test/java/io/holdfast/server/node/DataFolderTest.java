@@ -104,7 +104,7 @@ class DataFolderTest {
             assertThatThrownBy(() -> DataFolder.open(config))
                     .isInstanceOf(NodeStartException.class)
                     .hasMessage("the data folder " + data
-                            + " is used by another process; stop that process, or configure" + " another folder");
+                            + " is used by another node of this JVM; close that node, or configure another folder");
         }
         DataFolder.open(config).close();
     }

@@ -113,7 +113,7 @@ class RatisElectionsTest extends RatisTests {
         ScriptedPeer.Request first = group.n4.entries.nextOfRaft();
         assertThat(group.submit(Message.EMPTY, group.nextCall()).get().isSuccess())
                 .isTrue();
-        assertThat(new MemberProgress(group.division).followers())
+        assertThat(new MemberProgress(group.division, List::of).followers())
                 .filteredOn(MemberStatus::getLearner)
                 .extracting(MemberStatus::getNode)
                 .containsExactly("n4");
@@ -134,7 +134,7 @@ class RatisElectionsTest extends RatisTests {
         group.n2.entries.hold();
         group.start().elect();
 
-        assertThat(new MemberProgress(group.division).followers())
+        assertThat(new MemberProgress(group.division, List::of).followers())
                 .extracting(follower -> follower.getNode() + " lags by " + follower.getLagEntries())
                 .containsExactlyInAnyOrder("n2 lags by 1", "n3 lags by 0");
     }

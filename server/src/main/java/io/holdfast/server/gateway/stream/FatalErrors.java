@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.stream;
 
+import io.holdfast.server.threads.ThreadScope;
+
 /** Distinguishes errors that concern one stream from errors that concern the whole node. */
 public final class FatalErrors {
     private FatalErrors() {}
@@ -18,6 +20,7 @@ public final class FatalErrors {
         if (cause instanceof VirtualMachineError error
                 && !(cause instanceof StackOverflowError)
                 && !isDirectMemory(error)) {
+            ThreadScope.report(error);
             throw error;
         }
     }

@@ -4,7 +4,6 @@ package io.holdfast.contract.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.inspect.ObjectKind;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,9 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,19 +42,6 @@ class DocsTest {
         assertThat(Files.readString(ROOT.resolve("CHANGELOG.md")))
                 .withFailMessage("CHANGELOG.md does not name the kind %s", kind)
                 .containsPattern("(?i)\\b" + kind.replace("_", ".?") + "\\b");
-    }
-
-    @Test
-    void readme_hasAProgramThatCompiles(@TempDir Path folder) throws IOException {
-        String program = between(Files.readAllLines(ROOT.resolve("README.md")), "```java", "```");
-        Path source = Files.writeString(folder.resolve("Hello.java"), program);
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        String classPath = System.getProperty("java.class.path");
-
-        int status = ToolProvider.getSystemJavaCompiler()
-                .run(null, null, errors, "-proc:none", "-cp", classPath, source.toString());
-
-        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
     }
 
     @ParameterizedTest

@@ -1,0 +1,209 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.holdfast</groupId>
+    <artifactId>holdfast-parent</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>holdfast-embedded</artifactId>
+  <name>Holdfast: embedded node</name>
+  <description>Runs a durable node inside an application</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-server</artifactId>
+    </dependency>
+    <!-- Its native code names its classes, so it cannot be relocated. -->
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-test-cluster</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Otherwise a second build would relocate the jar of the first one. -->
+          <forceCreation>true</forceCreation>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.holdfast.embedded</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <!-- The jar has its own copy of the node and of its libraries. It uses the copies of gRPC, Protocol Buffers and
+           Guava in the jar of the client, so that an application loads them once. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>io.holdfast:holdfast-server</include>
+                  <include>io.holdfast:holdfast-statemachine</include>
+                  <include>io.grpc:grpc-services</include>
+                  <include>com.google.protobuf:protobuf-java-util</include>
+                  <include>com.fasterxml.jackson.*:*</include>
+                  <include>io.micrometer:*</include>
+                  <include>io.prometheus:*</include>
+                  <include>org.apache.ratis:*</include>
+                  <include>org.bouncycastle:bcprov-jdk18on</include>
+                  <include>org.hdrhistogram:*</include>
+                  <include>org.webjars.npm:*</include>
+                  <include>org.yaml:*</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <includes>
+                    <include>com/**</include>
+                    <include>io/**</include>
+                    <include>org/**</include>
+                    <include>ratis-version.properties</include>
+                    <include>META-INF/licenses/**</include>
+                    <include>META-INF/LICENSE.md</include>
+                    <include>META-INF/*-LICENSE</include>
+                    <include>META-INF/NOTICE</include>
+                    <include>META-INF/services/org.apache.ratis.metrics.*</include>
+                    <include>META-INF/maven/org.webjars.npm/*/pom.properties</include>
+                    <include>META-INF/resources/webjars/*/*/dist/*</include>
+                    <include>META-INF/resources/webjars/*/*/LICENSE</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- The node has its own transport for Ratis. -->
+                  <artifact>org.apache.ratis:ratis-thirdparty-misc</artifact>
+                  <includes>
+                    <include>org/apache/ratis/thirdparty/com/google/common/**</include>
+                    <include>org/apache/ratis/thirdparty/com/google/protobuf/**</include>
+                    <include>org/apache/ratis/thirdparty/io/netty/buffer/**</include>
+                    <include>org/apache/ratis/thirdparty/io/netty/util/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- The node only hashes passwords. -->
+                  <artifact>org.bouncycastle:*</artifact>
+                  <includes>
+                    <include>org/bouncycastle/asn1/**</include>
+                    <include>org/bouncycastle/crypto/**</include>
+                    <include>org/bouncycastle/util/**</include>
+                    <include>META-INF/LICENSE.md</include>
+                  </includes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>io.holdfast.protocol</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.protocol</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.holdfast.tls</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.tls</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.grpc</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.io.grpc</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google</pattern>
+                  <shadedPattern>io.holdfast.client.shaded.com.google</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.holdfast.server</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.server</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.holdfast.statemachine</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.statemachine</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.com.fasterxml</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.micrometer</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.io.micrometer</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.prometheus</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.io.prometheus</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.ratis</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.org.apache.ratis</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.bouncycastle</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.org.bouncycastle</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.HdrHistogram</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.org.HdrHistogram</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.yaml</pattern>
+                  <shadedPattern>io.holdfast.embedded.shaded.org.yaml</shadedPattern>
+                </relocation>
+                <!-- A web application would serve the libraries of the console, or replace them with its own. -->
+                <relocation>
+                  <pattern>META-INF/(resources/webjars|maven/org.webjars.npm)</pattern>
+                  <shadedPattern>io/holdfast/embedded/shaded/webjars</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+                <relocation>
+                  <pattern>^ratis-version.properties</pattern>
+                  <shadedPattern>io/holdfast/embedded/shaded/ratis-version.properties</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
