@@ -36,6 +36,11 @@ nodes:
 # traffic, and act as a node.
 #insecure: false
 
+# HTTP API for objects, below /v1/ at the http address; see docs/http.md. It has these keys:
+#   enabled  true or false; by default, it is on only if that address is a loopback address
+#   hosts    without authentication: the names by which callers reach it, such as that of a load balancer, with commas
+http-api:
+
 # Log of administrative actions and of refused requests. `folder` sets its place; by default it is audit in the data
 # folder.
 audit:

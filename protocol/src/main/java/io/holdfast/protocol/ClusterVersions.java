@@ -112,6 +112,9 @@ public final class ClusterVersions {
     /** Version from which users take turns while timers are late. */
     public static final int FAIR_TIMERS = 9;
 
+    /** Version from which there are sessions for single calls, request keys, and commands by name. */
+    public static final int CALLS = 9;
+
     /** Highest version that this release supports. */
     public static final int LATEST = FAIR_HISTORY;
 

@@ -159,5 +159,11 @@ public final class Limits {
     /** Maximum number of roles of one user. */
     public static final int ROLES_PER_USER = 16;
 
+    /** Log time for which a request key is kept after its outcome, in nanoseconds: two minutes. */
+    public static final long REQUEST_KEY_NANOS = 120_000_000_000L;
+
+    /** Maximum size of the request keys of one user with their outcomes, in bytes. */
+    public static final long REQUEST_KEY_BYTES = 256L << 20;
+
     private Limits() {}
 }

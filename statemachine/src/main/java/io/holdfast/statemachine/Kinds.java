@@ -154,7 +154,10 @@ public final class Kinds implements KindRegistry {
                                 .drop(new ObjectId(command.getDrop().getObject())))
                         .givingBackIf(true);
             case CANCEL ->
-                general(context -> context.waiters().cancel(command.getCancel().getSequence()))
+                general(context -> command.getCancel().getRequestKey().isEmpty()
+                                ? context.waiters().cancel(command.getCancel().getSequence())
+                                : context.requestKeys()
+                                        .cancel(command.getCancel().getRequestKey()))
                         .givingBackIf(true);
             case TRANSACTION -> TransactionCalls.describe(this, command.getTransaction());
             case SUBSCRIBE ->

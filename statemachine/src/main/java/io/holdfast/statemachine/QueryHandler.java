@@ -19,6 +19,7 @@ import io.holdfast.statemachine.access.ObjectRights;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.access.QueryCheck;
 import io.holdfast.statemachine.core.Feeds;
+import io.holdfast.statemachine.core.NameLookup;
 import io.holdfast.statemachine.core.ObjectRegistry;
 import io.holdfast.statemachine.core.QueryRefusals;
 import io.holdfast.statemachine.core.ReadContext;
@@ -59,10 +60,12 @@ final class QueryHandler {
     }
 
     /** Answers the query from the state of the context. */
-    Answer answer(ReadContext context, Query query, Caller caller) {
+    Answer answer(ReadContext context, Query asked, Caller caller) {
+        NameLookup names = new NameLookup(context.view(), policy.get(), caller.user());
+        Query query = names.resolve(asked);
         QueryCheck check = check(context, caller);
         Call<ReadContext, Answer.Builder> call = kinds.describe(query);
-        Refusal denied = check.refusal(query, call);
+        Refusal denied = names.refusal() != null ? names.refusal() : check.refusal(query, call);
         if (denied != null) {
             return Answer.newBuilder()
                     .setRevision(context.revision())

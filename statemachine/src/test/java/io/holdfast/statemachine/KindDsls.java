@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine;
 
+import io.holdfast.protocol.v1.Cancel;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.CreateObject;
 import io.holdfast.protocol.v1.DropHandle;
@@ -24,6 +25,12 @@ final class KindDsls {
     static Command.Builder command(Script script, List<String> words) {
         if (words.get(0).equals("keeping")) {
             return command(script, words.subList(1, words.size())).setRetainResults(true);
+        }
+        if (words.get(0).equals("key")) {
+            List<String> rest = words.subList(2, words.size());
+            return command(script, rest)
+                    .setRequestKey(Script.requestKey(words.get(1)))
+                    .setRequestDigest(rest.hashCode());
         }
         if (words.get(0).equals("tx")) {
             return TransactionDsl.command(script, words.subList(1, words.size()));
@@ -55,6 +62,8 @@ final class KindDsls {
                 yield Command.newBuilder()
                         .setExpire(rest.size() > 1 ? expire.setTtlNanos(Script.nanos(rest.get(1))) : expire);
             }
+            case "cancel-key" ->
+                Command.newBuilder().setCancel(Cancel.newBuilder().setRequestKey(Script.requestKey(rest.get(0))));
             case "cancel" -> Script.cancelling(Long.parseLong(rest.get(0)));
             default -> {
                 String[] verb = words.get(0).split("\\.", 2);

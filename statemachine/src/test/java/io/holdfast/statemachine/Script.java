@@ -34,6 +34,7 @@ import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.store.MemoryStore;
 import io.holdfast.statemachine.store.SnapshotView;
 import io.holdfast.statemachine.store.View;
@@ -81,6 +82,7 @@ public final class Script {
     private int work;
     private int version = ClusterVersions.LATEST;
     private boolean acknowledgesAtOnce;
+    private SessionMode mode = SessionMode.STREAM;
     private ApplyResult applied;
 
     /** Sets the cluster version of the next entries. The default is the latest. */
@@ -133,6 +135,16 @@ public final class Script {
     public Script acknowledgeAtOnce() {
         acknowledgesAtOnce = true;
         return this;
+    }
+
+    /** Lets sessions that open from now on make single calls. {@code key k} before a command is its request key. */
+    public Script singleCalls() {
+        mode = SessionMode.CALLS;
+        return this;
+    }
+
+    public static ByteString requestKey(String text) {
+        return ByteString.copyFromUtf8("%16s".formatted(text));
     }
 
     /** Acknowledges outcomes without a command. */
@@ -197,6 +209,7 @@ public final class Script {
     public SessionId open(String name, long user) {
         OpenSession open = OpenSession.newBuilder()
                 .setUser(user)
+                .setMode(mode)
                 .setClientName(name)
                 .setHost("host-of-" + name)
                 .setTtlNanos(10 * SECOND)
@@ -443,6 +456,9 @@ public final class Script {
             return outcome.getRefused().getCode().name() + (step == 0 ? "" : "@" + step);
         }
         Reply reply = outcome.getDone();
+        if (reply.hasWaitsAs()) {
+            return "waits as " + reply.getWaitsAs();
+        }
         return switch (reply.getReplyCase()) {
             case ACKNOWLEDGED -> "ok";
             case DECIDED -> reply.getDecided() ? "true" : "false";

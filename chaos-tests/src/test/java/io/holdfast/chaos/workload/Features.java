@@ -35,6 +35,8 @@ final class Features {
         Set<String> all = new TreeSet<>();
         declare("command", Command.getDescriptor(), all);
         declare("query", Query.getDescriptor(), all);
+        // Only the HTTP API sets these fields, within a node.
+        all.removeIf(feature -> feature.matches("(command|query)\\.(name|opening|(cancel\\.)?request_\\w+)"));
         return all;
     }
 

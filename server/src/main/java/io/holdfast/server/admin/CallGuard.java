@@ -42,7 +42,7 @@ public final class CallGuard implements ServerInterceptor {
             AdminGrpc.getPreVoteMethod().getFullMethodName());
 
     private static final Set<String> FOR_USERS =
-            Set.of("Status", "StaleRead", "GetUsage", "Watch", "ServerReflectionInfo");
+            Set.of("Status", "StaleRead", "GetUsage", "Watch", "Call", "ServerReflectionInfo");
 
     /** Methods for administrators that change nothing and contain no data of objects. */
     private static final Set<String> NOT_AUDITED = Set.of("GetAccess", "GetStateHash", "ListSessions");

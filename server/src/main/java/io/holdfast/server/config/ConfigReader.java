@@ -37,7 +37,8 @@ public final class ConfigReader {
             "disk",
             "max-version",
             "metrics",
-            "logging");
+            "logging",
+            "http-api");
     private static final List<String> SESSIONS = List.of("ttl", "min-ttl", "max-ttl", "grace");
     private static final List<String> LIMITS = Stream.concat(
                     Stream.of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import com.google.common.base.Splitter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param tls the settings of the ports with TLS, by {@code client}, {@code raft} and {@code http}
  */
-public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quotas) {
+public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quotas, HttpApi httpApi) {
     /** Settings without TLS and without quotas. */
     public static final SecurityConfig DEFAULT = new SecurityConfig(Map.of(), Audit.DEFAULT, Quotas.NONE);
 
@@ -28,6 +29,27 @@ public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quo
 
     public SecurityConfig {
         tls = Map.copyOf(tls);
+    }
+
+    /** Creates settings with the defaults for the HTTP API. */
+    public SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quotas) {
+        this(tls, audit, quotas, new HttpApi(Optional.empty(), List.of()));
+    }
+
+    /**
+     * Settings of the HTTP API for objects.
+     *
+     * @param enabled empty if it is on only at a loopback address
+     * @param hosts further names that the header Host may have without authentication
+     */
+    public record HttpApi(Optional<Boolean> enabled, List<String> hosts) {
+        static HttpApi read(Section section) {
+            return new HttpApi(
+                    section.has("enabled") ? Optional.of(section.flag("enabled", false)) : Optional.empty(),
+                    Splitter.onPattern("[,\\s]")
+                            .omitEmptyStrings()
+                            .splitToList(section.has("hosts") ? section.text("hosts") : ""));
+        }
     }
 
     /**
@@ -73,7 +95,8 @@ public record SecurityConfig(Map<String, TlsConfig> tls, Audit audit, Quotas quo
                         audit.has("folder") ? Optional.of(audit.path("folder")) : Optional.empty(),
                         audit.size("file-bytes", "10MiB", "4KiB", "1GiB"),
                         audit.count("files", Audit.DEFAULT.files(), 2, 1_000)),
-                new Quotas(quotas[0], quotas[1], quotas[2], quotas[3], quotas[4], quotas[5]));
+                new Quotas(quotas[0], quotas[1], quotas[2], quotas[3], quotas[4], quotas[5]),
+                HttpApi.read(root.section("http-api", List.of("enabled", "hosts"))));
     }
 
     /** Returns the TLS of the port {@code client}, {@code raft} or {@code http}; empty if it has none. */

@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Channels to the client ports of other nodes, one for each name. Safe for any thread. */
-final class PeerChannels implements AutoCloseable {
+public final class PeerChannels implements AutoCloseable {
     private record Open(Endpoint address, MemberResolver resolver, ReconnectingChannel channel) {}
 
     private final Map<String, Open> channels = new HashMap<>();
@@ -33,7 +33,7 @@ final class PeerChannels implements AutoCloseable {
 
     private boolean closed;
 
-    PeerChannels(Optional<PortTls> tls, HostAddresses names) {
+    public PeerChannels(Optional<PortTls> tls, HostAddresses names) {
         this.names = names;
         this.tls = tls;
     }
@@ -42,7 +42,7 @@ final class PeerChannels implements AutoCloseable {
      * Returns a channel that connects to the present address of the host, without a back-off. Its calls fail if these
      * channels are closed.
      */
-    synchronized Channel to(String node, Endpoint address) {
+    public synchronized Channel to(String node, Endpoint address) {
         Optional<TlsContext> context = tls.map(PortTls::context);
         Open open = channels.get(node);
         if (open == null || !open.address().equals(address)) {

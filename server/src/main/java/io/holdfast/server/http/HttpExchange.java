@@ -63,6 +63,11 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         this.onRequest = onRequest;
     }
 
+    @Nullable
+    X509Certificate certificate() {
+        return certificate;
+    }
+
     void verified(X509Certificate verified) {
         certificate = verified;
     }
@@ -81,7 +86,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         cancelDeadline();
     }
 
-    private void cancelDeadline() {
+    void cancelDeadline() {
         if (deadline != null) {
             deadline.cancel(false);
         }

@@ -4,6 +4,8 @@ package io.holdfast.server.http;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -17,12 +19,17 @@ import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** HTTP port of a node. One event loop serves all its connections. */
 public final class HttpPort implements AutoCloseable {
@@ -37,7 +44,8 @@ public final class HttpPort implements AutoCloseable {
     private final EventLoopGroup loop;
     private final Channel listening;
     private final LimitMetrics metrics;
-    private final AtomicInteger open = new AtomicInteger();
+    private final Extension extension;
+    private final Set<Channel> open = ConcurrentHashMap.newKeySet();
 
     /** Connections without a request, oldest first. Only the event loop uses them. */
     private final Set<Channel> silent = new LinkedHashSet<>();
@@ -48,11 +56,33 @@ public final class HttpPort implements AutoCloseable {
         CompletableFuture<WebResponse> handle(WebRequest request);
     }
 
-    /** Opens the port. */
+    /**
+     * Receives the messages of each connection before the {@link Handler}, and may keep the connection.
+     *
+     * @param spare number of further connections without a request, because its clients may open many at once
+     */
+    public record Extension(IntSupplier spare, Function<Connection, ChannelHandler> handlers) {}
+
+    /**
+     * Connection, as an extension uses it.
+     *
+     * @param certificate returns the certificate that TLS has verified; null if there is none
+     * @param release frees the connection from the limit and the deadline of the port
+     */
+    public record Connection(Supplier<@Nullable X509Certificate> certificate, Runnable release) {}
+
+    /** Opens the port without an extension. */
     public HttpPort(Endpoint address, Optional<PortTls> tls, LimitMetrics metrics, Handler handler) throws IOException {
+        this(address, tls, metrics, handler, new Extension(() -> 0, connection -> new ChannelInboundHandlerAdapter()));
+    }
+
+    /** Opens the port. */
+    public HttpPort(Endpoint address, Optional<PortTls> tls, LimitMetrics metrics, Handler handler, Extension extension)
+            throws IOException {
+        this.extension = extension;
         InetSocketAddress local = address.resolve();
         this.metrics = metrics;
-        metrics.watch(LIMIT, CONNECTIONS, open, AtomicInteger::get);
+        metrics.watch(LIMIT, (long) CONNECTIONS + extension.spare.getAsInt(), open, Set::size);
         this.loop = new MultiThreadIoEventLoopGroup(
                 1, NodeThreads.forEventLoops("http-" + address.port()), NioIoHandler.newFactory());
         ChannelFuture bound = new ServerBootstrap()
@@ -79,12 +109,19 @@ public final class HttpPort implements AutoCloseable {
         silent.add(connection);
         connection.closeFuture().addListener(closed -> {
             silent.remove(connection);
-            open.decrementAndGet();
+            open.remove(connection);
         });
         HttpExchange exchange = new HttpExchange(handler, () -> silent.remove(connection));
-        connection.pipeline().addLast(new HttpServerCodec(HEADER_BYTES, HEADER_BYTES, HEADER_BYTES), exchange);
+        ChannelHandler first = extension.handlers.apply(new Connection(exchange::certificate, () -> {
+            if (open.remove(connection)) {
+                silent.remove(connection);
+                exchange.cancelDeadline();
+            }
+        }));
+        connection.pipeline().addLast(new HttpServerCodec(HEADER_BYTES, HEADER_BYTES, HEADER_BYTES), first, exchange);
         tls.ifPresent(secure -> secure.accept(connection, "http/1.1", exchange::verified));
-        if (open.incrementAndGet() > CONNECTIONS) {
+        open.add(connection);
+        if (open.size() > CONNECTIONS + extension.spare.getAsInt()) {
             metrics.refused(LIMIT);
             Channel oldest = silent.iterator().next();
             silent.remove(oldest);

@@ -8,6 +8,7 @@ import io.holdfast.server.config.UnitParser;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,18 @@ public final class Fields {
         left = map;
     }
 
+    /** Returns the names of the fields that are not taken yet. */
+    public Set<?> names() {
+        return left.keySet();
+    }
+
     public boolean has(String name) {
         return left.containsKey(name);
+    }
+
+    /** Removes a field if its value is null. */
+    public void dropNull(String name) {
+        left.remove(name, null);
     }
 
     public @Nullable Object take(String name) {
@@ -86,7 +97,8 @@ public final class Fields {
         }
     }
 
-    static String asText(@Nullable Object json) {
+    /** Returns a result of {@link ValueReader#parse} that is a text. */
+    public static String asText(@Nullable Object json) {
         if (json instanceof String text && text.equals(new String(text.getBytes(UTF_8), UTF_8))) {
             return text;
         }

@@ -41,11 +41,19 @@ public record ValueReader(@Nullable ToLongFunction<String> ids) {
     /** Bound on the memory of a text that is read. The largest value in a dump has fewer tokens. */
     private static final long MAX_TOKENS = 2_000_000;
 
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final JsonFactory JSON = parsers(MAX_TOKENS, StreamReadConstraints.DEFAULT_MAX_DEPTH);
+
+    /** Returns the factory for texts with at most that many tokens, and that many levels. */
+    public static JsonFactory parsers(long tokens, int depth) {
+        return JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxTokenCount(tokens)
+                        .maxNestingDepth(depth)
+                        .build())
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // the factory would keep the keys of users
+                .build();
+    }
 
     /**
      * Returns the maps, lists and single values in a JSON text.
@@ -53,7 +61,12 @@ public record ValueReader(@Nullable ToLongFunction<String> ids) {
      * @throws IllegalArgumentException if the text is not JSON, has a key twice, or has a number that would change
      */
     public static @Nullable Object parse(String text) {
-        try (JsonParser tokens = JSON.createParser(text)) {
+        return parse(text, JSON);
+    }
+
+    /** Returns the same within the limits of other {@link #parsers}. */
+    public static @Nullable Object parse(String text, JsonFactory parsers) {
+        try (JsonParser tokens = parsers.createParser(text)) {
             if (tokens.nextToken() == null) {
                 throw Fields.wrong(text, "JSON; write an empty text as \"\"");
             }

@@ -24,6 +24,7 @@ import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +103,7 @@ final class ClientEventLoops implements AutoCloseable {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 Channel connection = (Channel) accepted;
-                ClientConnection known = admit(connection);
+                ClientConnection known = admit(connection, connection.remoteAddress());
                 if (known == null) {
                     connection.unsafe().closeForcibly();
                 } else {
@@ -113,14 +114,27 @@ final class ClientEventLoops implements AutoCloseable {
         return channel;
     }
 
-    /** Registers an accepted connection. Returns null if it is above a limit. */
-    private @Nullable ClientConnection admit(Channel connection) {
+    /** Registers a connection of the HTTP API. Its key has no port, because a gRPC client may use the same one. */
+    @Nullable
+    ClientConnection admitHttp(Channel connection) {
+        return admit(
+                connection,
+                connection.remoteAddress() instanceof InetSocketAddress peer
+                        ? new InetSocketAddress(peer.getAddress(), 0)
+                        : null);
+    }
+
+    /**
+     * Registers an accepted connection. Returns null if it is above a limit.
+     *
+     * @param peer null if the client has already reset the connection
+     */
+    private @Nullable ClientConnection admit(Channel connection, @Nullable SocketAddress peer) {
         int sockets = sockets();
         if (sockets - connections.reserve() >= limit) {
             metrics.refused(LIMIT);
             return null;
         }
-        SocketAddress peer = connection.remoteAddress(); // null if the client has already reset the connection
         ClientConnection known = peer == null ? null : connections.accepted(peer, sockets, () -> closeSoon(connection));
         if (peer == null || known == null) {
             return null;
@@ -131,6 +145,11 @@ final class ClientEventLoops implements AutoCloseable {
             connections.closed(peer, known);
         });
         return known;
+    }
+
+    /** Returns the number of unused sockets that HTTP connections may use until their first request. */
+    int spare() {
+        return Math.max(0, limit - sockets()) / 8;
     }
 
     private int sockets() {

@@ -8,14 +8,17 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.holdfast.server.admin.CallGuard;
 import io.holdfast.server.admin.NodeSecurity;
+import io.holdfast.server.api.HttpApi;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.gateway.connection.ConnectionReserve;
 import io.holdfast.server.gateway.stream.ClusterDirectory;
+import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
@@ -84,6 +87,11 @@ final class ClientPort implements AutoCloseable {
                 .addServices(services)
                 .build()
                 .start();
+    }
+
+    /** Returns the HTTP API for its port. Its connections count for the limits of this one. */
+    HttpPort.Extension share(HttpApi api) throws UnknownHostException {
+        return api.extension(eventLoops::admitHttp, eventLoops::spare);
     }
 
     /** Accepts no more calls. */

@@ -9,6 +9,7 @@ import io.holdfast.server.admin.CallGuard;
 import io.holdfast.server.admin.MemberChanges;
 import io.holdfast.server.admin.NodeOperations;
 import io.holdfast.server.admin.NodeSecurity;
+import io.holdfast.server.api.HttpApi;
 import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.MemberConfig;
 import io.holdfast.server.config.NodeConfig;
@@ -47,6 +48,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -86,6 +88,7 @@ public final class Node implements AutoCloseable {
     private final CountDownLatch terminated = new CountDownLatch(1);
 
     private @Nullable HttpPort http;
+    private @Nullable HttpApi api;
     private @Nullable Housekeeper housekeeper;
     private volatile boolean closed;
     private volatile boolean isolated;
@@ -163,6 +166,10 @@ public final class Node implements AutoCloseable {
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
         services.add(gateway.service().bindService());
         services.add(watches.service(CallGuard::login));
+        if (!config.raft().disposable()) {
+            api = new HttpApi(config, security, view, gateway, watches, metrics);
+            services.add(api.service());
+        }
         services.add(new AdminService(config, view, gateway, peers, changes, operations, gatewayMetrics.limits())
                 .bindService());
         try {
@@ -184,7 +191,12 @@ public final class Node implements AutoCloseable {
                     caller -> security.authenticator()
                             .authenticate(caller, security.policy().get()),
                     new Console(config, operations, peers, security, samples, watches::countOf));
-            http = new HttpPort(self.http(), security.tls().http(), gatewayMetrics.limits(), pages);
+            http = new HttpPort(
+                    self.http(),
+                    security.tls().http(),
+                    gatewayMetrics.limits(),
+                    pages,
+                    clients.share(Objects.requireNonNull(api)));
         } catch (IOException e) {
             throw portInUse("http", self.http().toString(), e);
         }
@@ -386,6 +398,7 @@ public final class Node implements AutoCloseable {
                 gateway,
                 clients,
                 http,
+                api,
                 samples,
                 security,
                 nodeMetrics,

@@ -88,7 +88,8 @@ public final class Watches implements StateListener, AutoCloseable {
         });
     }
 
-    ServerCall.Listener<WatchRequest> open(
+    /** Serves one watch. All methods of the call run on the event loop. */
+    public ServerCall.Listener<WatchRequest> open(
             ServerCall<?, byte[]> call, Login login, Object connection, ScheduledExecutorService eventLoop) {
         WatchLoop loop = loops.computeIfAbsent(eventLoop, absent -> new WatchLoop(eventLoop, context));
         if (closed) {

@@ -38,10 +38,7 @@ public record CommandCheck(ObjectRights rights) {
     /** Returns why a user may not open, create, delete or subscribe, as far as the policy decides; else null. */
     public static @Nullable Refusal nameRefusal(Policy policy, long user, Command command) {
         if (command.hasOpen()) {
-            String name = command.getOpen().getName();
-            boolean hasAny = Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE, Right.RIGHT_MANAGE)
-                    .anyMatch(right -> policy.allows(user, right, name));
-            return hasAny ? null : policy.denial(user, Right.RIGHT_READ, quoted(name) + ", and all other rights to it");
+            return hiddenRefusal(policy, user, command.getOpen().getName());
         }
         if (command.hasSubscribe()) {
             return policy.watchRefusal(user, command.getSubscribe().getFeed());
@@ -60,6 +57,14 @@ public record CommandCheck(ObjectRights rights) {
                     user, Right.RIGHT_MANAGE, quoted(command.getExpire().getName()));
         }
         return null;
+    }
+
+    /** Returns the refusal for a user without any right to a name; else null. */
+    public static @Nullable Refusal hiddenRefusal(Policy policy, long user, String name) {
+        boolean hasAny = !policy.isEnabled()
+                || Stream.of(Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE, Right.RIGHT_MANAGE)
+                        .anyMatch(right -> policy.allows(user, right, name));
+        return hasAny ? null : policy.denial(user, Right.RIGHT_READ, quoted(name) + ", and all other rights to it");
     }
 
     private @Nullable Refusal openRefusal(OpenObject open, Call<?, ?> call) {
@@ -100,7 +105,7 @@ public record CommandCheck(ObjectRights rights) {
     }
 
     /** Returns a name for a refusal. The name is not checked yet, so it may have any length. */
-    static String quoted(String name) {
+    public static String quoted(String name) {
         return name.length() > Limits.NAME_BYTES ? "a name of " + name.length() + " characters" : "'" + name + "'";
     }
 }

@@ -23,6 +23,7 @@ public final class ApplyContext extends EntryContext {
 
     // These call each other and the machines: the end of a wait may delete an object, which ends further waits.
     private final Replies replies = new Replies(this);
+    private final RequestKeys requestKeys = new RequestKeys(this);
     private final ReturnableOutcomes returnables = new ReturnableOutcomes(this);
     private final ObjectRegistry objects = new ObjectRegistry(this);
     private final Handles handles = new Handles(this);
@@ -108,6 +109,11 @@ public final class ApplyContext extends EntryContext {
     /** Returns the recorder of the changes that watches report. */
     public Events events() {
         return events;
+    }
+
+    /** Returns the outcomes of single calls. */
+    public RequestKeys requestKeys() {
+        return requestKeys;
     }
 
     Replies replies() {

@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.LockCommand;
 import io.holdfast.protocol.v1.LockForceRelease;
+import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
@@ -213,6 +214,7 @@ public final class EntryApplier {
         context.events().seal();
         history.update();
         context.feeds().endOverdue();
+        context.requestKeys().endOverdue();
     }
 
     private void apply(LogItem item, long term) {
@@ -256,14 +258,51 @@ public final class EntryApplier {
         if (!context.replies().admit(session, row, command)) {
             return;
         }
+        Outcome repeated = context.requestKeys().repeated(session, row, command);
+        if (repeated != null) {
+            context.requestKeys().noteRemoval(session, command, Outcome.getDefaultInstance());
+            context.result().addCompletion(session, command.getSequence(), repeated);
+            return;
+        }
         context.usage().settle(); // earlier changes must not count as growth of this command
         context.beginCommand(session, command.getSequence(), command.getGuardsList());
         countParts(command);
+        if (NameLookup.isNeededFor(command)) {
+            item = resolve(new Caller(row.getUser(), session.value()), item);
+        }
         long revision = context.nextRevision(); // a grant that the command leads to has a later one
         CommandOutcome refusal = context.replies().refusal(session, command);
         CommandOutcome outcome = refusal != null ? refusal : attempt(new Caller(row.getUser(), session.value()), item);
-        context.replies().storeAdmitted(session, command.getSequence(), outcome, revision);
+        if (Sessions.isForCalls(row)) {
+            context.requestKeys().applied(row, item.getCommand(), outcome, revision);
+        } else {
+            context.replies().storeAdmitted(session, command.getSequence(), outcome, revision);
+        }
         context.endCommand();
+    }
+
+    /** Opens the object if the command asks for that. Returns the item with ids for its names, or with a refusal. */
+    private SessionCommand resolve(Caller caller, SessionCommand item) {
+        Command command = item.getCommand();
+        Refusal refusal = null;
+        if (command.hasOpening()) {
+            context.nextRevision();
+            Command.Builder open = Command.newBuilder()
+                    .addAllGuards(command.getGuardsList())
+                    .setOpen(OpenObject.newBuilder().setName(command.getName()).setParameters(command.getOpening()));
+            if (attempt(caller, item.toBuilder().setCommand(open).build()) instanceof CommandOutcome.Refused refused) {
+                refusal = refused.refusal();
+            }
+        }
+        NameLookup names = new NameLookup(rows, policy(), caller.user());
+        Command resolved = names.resolve(command);
+        refusal = refusal != null ? refusal : names.refusal();
+        return item.toBuilder()
+                .setCommand(
+                        refusal == null
+                                ? resolved
+                                : command.toBuilder().setRefused(refusal).build())
+                .build();
     }
 
     /** Counts the work to check and compare the values of a command, which it has even if it stores none. */

@@ -251,6 +251,10 @@ public final class Replies {
     private void write(SessionId session, long sequence, CommandOutcome outcome, long revision, boolean isNew) {
         Key sessionKey = Sessions.key(session);
         SessionRow row = context.rows().require(Tables.SESSIONS, sessionKey);
+        if (Sessions.isForCalls(row)) {
+            context.requestKeys().waited(session, sequence, toMessage(outcome, revision));
+            return;
+        }
         if (row.getEnding()) {
             return; // no client is left to receive the outcome
         }
@@ -280,7 +284,11 @@ public final class Replies {
     public static @Nullable Outcome find(View view, SessionId session, long sequence) {
         Key key = key(session, sequence);
         Outcome reply = view.get(Tables.REPLIES, key);
-        return reply == null ? null : content(view, new View.Row<>(key, reply));
+        if (reply != null) {
+            return content(view, new View.Row<>(key, reply));
+        }
+        SessionRow row = Sessions.find(view, session);
+        return row != null && row.hasLastRemoval() && row.getLastSequence() == sequence ? row.getLastRemoval() : null;
     }
 
     private static Outcome content(View view, View.Row<Outcome> reply) {

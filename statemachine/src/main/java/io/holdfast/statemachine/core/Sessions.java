@@ -7,6 +7,7 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Owner;
 import io.holdfast.statemachine.log.OpenSession;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.HoldingRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Key;
@@ -37,6 +38,11 @@ public final class Sessions {
         return find(view, session) == null;
     }
 
+    /** Returns whether the client of the session makes single calls, and has no stream. */
+    public static boolean isForCalls(SessionRow row) {
+        return row.getModeValue() != SessionMode.STREAM_VALUE;
+    }
+
     /** Returns the session as an owner, with the names that its client has given. */
     public static Owner owner(View view, SessionId session, long tag) {
         Owner.Builder owner = Owner.newBuilder().setSession(session.value()).setTag(tag);
@@ -65,6 +71,7 @@ public final class Sessions {
                 .setClientName(open.getClientName())
                 .setHost(open.getHost())
                 .setTtl(open.getTtlNanos())
+                .setModeValue(open.getModeValue())
                 .setUser(open.getUser());
         if (context.version() >= ClusterVersions.QUOTAS) {
             row.setOutcomeBytes(0);

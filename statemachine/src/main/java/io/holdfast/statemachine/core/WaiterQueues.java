@@ -198,7 +198,7 @@ public final class WaiterQueues {
                         CommandOutcome.refused(
                                 RefusalCode.CANCELLED, "The session of the command cancelled the wait."));
             case DENIED -> complete(waiter, AccessControl.lostRight());
-            case SESSION_ENDED -> {} // no client is left to receive an outcome
+            case SESSION_ENDED -> context.requestKeys().abandoned(waiter); // no client is left to receive an outcome
         }
         return rest;
     }

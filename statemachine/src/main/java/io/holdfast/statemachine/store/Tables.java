@@ -31,6 +31,8 @@ import io.holdfast.statemachine.rows.OwnerWaitRow;
 import io.holdfast.statemachine.rows.ParkedRow;
 import io.holdfast.statemachine.rows.QueueRow;
 import io.holdfast.statemachine.rows.ReadTokenRow;
+import io.holdfast.statemachine.rows.RequestLinkRow;
+import io.holdfast.statemachine.rows.RequestRow;
 import io.holdfast.statemachine.rows.RevocationRow;
 import io.holdfast.statemachine.rows.SemaphoreHolderRow;
 import io.holdfast.statemachine.rows.ServedRow;
@@ -147,6 +149,23 @@ public final class Tables {
     /** Timers that have a user: {@code user | deadline | object | ticket -> TimerRow}, which is empty. */
     public static final Table<TimerRow> USER_TIMERS =
             table(46, "USER_TIMERS", TimerRow.parser(), ClusterVersions.FAIR_TIMERS);
+
+    /** Commands with request keys: {@code user | request key -> RequestRow}. */
+    public static final Table<RequestRow> REQUESTS =
+            add(Table.of(47, "REQUESTS", RequestRow.parser(), ClusterVersions.CALLS)
+                    .with(RowUsage.none(), RowWeight.flat(), Buffering.UNCACHED));
+
+    /** Such commands that wait: {@code session | sequence -> RequestLinkRow}. */
+    public static final Table<RequestLinkRow> REQUEST_WAITS =
+            table(48, "REQUEST_WAITS", RequestLinkRow.parser(), ClusterVersions.CALLS);
+
+    /** The others, in the order of their outcomes: {@code number -> RequestLinkRow}. */
+    public static final Table<RequestLinkRow> REQUEST_ENDS =
+            table(49, "REQUEST_ENDS", RequestLinkRow.parser(), ClusterVersions.CALLS);
+
+    /** Size of the rows of REQUESTS: {@code user -> UsageRow}. */
+    public static final Table<UsageRow> REQUEST_USAGE =
+            table(50, "REQUEST_USAGE", UsageRow.parser(), ClusterVersions.CALLS);
 
     /** Usage of an object or of its contents: {@code object or contents | part -> ChargeRow}. */
     public static final Table<ChargeRow> CHARGES = table(60, "CHARGES", ChargeRow.parser(), ClusterVersions.QUOTAS);

@@ -34,6 +34,7 @@ public final class RareOperations {
         barrier();
         expiry();
         keptEntries();
+        singleCalls();
         refusals();
         longList();
         quotas();
@@ -58,6 +59,24 @@ public final class RareOperations {
         done(dict + " put { " + key.formatted(1) + " value " + value.formatted("ab") + " } }");
         done(dict + " remove { " + key.formatted(2) + " expected " + value.formatted("ba") + " } }");
         done(dict + " put { " + key.formatted(2) + " value " + value.formatted("ba") + " } }");
+    }
+
+    private void singleCalls() {
+        long own = log.open("mode: CALLS");
+        long shared = log.open("mode: SHARED_CALLS");
+        String acquire = "name: 'rare/called' opening { lock {} } request_key: 'key of 16 bytes%d' request_digest: 7"
+                + " lock { acquire { owner_tag: 3 } }";
+        log.send(own, acquire.formatted(1));
+        log.send(own, acquire.formatted(2));
+        for (int key : List.of(1, 3, 3, 4)) {
+            log.send(shared, acquire.formatted(key));
+        }
+        log.send(shared, "cancel { request_key: 'key of 16 bytes4' }");
+        log.send(shared, "cancel { request_key: 'key of 16 bytes5' }");
+        log.close(own, 1);
+        log.send(shared, "transaction { then { query { name: 'rare/dict' dict { size {} } } } }");
+        log.send(shared, "delete { name: 'rare/called' }");
+        log.tick(Limits.REQUEST_KEY_NANOS);
     }
 
     private void exactMatches() {

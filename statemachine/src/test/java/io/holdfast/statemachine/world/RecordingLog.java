@@ -75,7 +75,7 @@ final class RecordingLog {
         return open("acknowledges_at_once: true");
     }
 
-    private long open(String fields) {
+    long open(String fields) {
         return apply("open { client_name: 'rare' ttl_nanos: 100 secret: 'secret' " + fields + " }").stream()
                 .flatMap(applied -> applied.opened().stream())
                 .findFirst()

@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.gateway.log.VersionGate;
+import io.holdfast.statemachine.core.RequestKeys;
 import io.holdfast.statemachine.usage.UsageLedger;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -85,8 +86,13 @@ public final class Admission {
     /** Returns the command for the log, with a refusal in place of its operation. */
     public Command refuse(Command command, Refusal refusal) {
         count(refusal);
-        return Command.newBuilder() // any other field may be one that a member does not know
-                .setSequence(command.getSequence())
+        Command.Builder refused = Command.newBuilder(); // any other field may be one that a member does not know
+        if (command.getRequestKey().size() == RequestKeys.KEY_BYTES
+                && versions.current().getAsInt() >= ClusterVersions.CALLS) {
+            // An earlier copy may have taken effect.
+            refused.setRequestKey(command.getRequestKey()).setRequestDigest(command.getRequestDigest());
+        }
+        return refused.setSequence(command.getSequence())
                 .addAllAcknowledged(command.getAcknowledgedList())
                 .setRefused(refusal)
                 .build();

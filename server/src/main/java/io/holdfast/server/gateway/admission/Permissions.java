@@ -11,9 +11,11 @@ import io.holdfast.server.access.Login;
 import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.gateway.log.Leadership;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.access.CommandCheck;
 import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.core.NameLookup;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -60,6 +62,13 @@ public final class Permissions {
         if (!policy.isEnabled()) {
             return null;
         }
+        if (!command.getName().isEmpty() && !call.mayGiveBack()) {
+            List<Call.Use> uses =
+                    Kinds.ALL.describe(NameLookup.withObject(command, 1)).uses();
+            if (!uses.isEmpty() && !policy.allows(user, uses.get(0).right(), command.getName())) {
+                return policy.denial(user, uses.get(0).right(), CommandCheck.quoted(command.getName()));
+            }
+        }
         // Only the state machine knows whether an open creates its object, and whether a session holds something.
         return call.uses().isEmpty() || command.hasOpen() || command.hasCreate() || call.mayGiveBack()
                 ? CommandCheck.nameRefusal(policy, user, command)
@@ -77,9 +86,10 @@ public final class Permissions {
         }
         long lock = forced.orElse(0);
         String key = RemovalAudit.keySuffix(command);
+        String target = command.getName().isEmpty() ? "object " + lock + " " + name(lock) : command.getName();
         return command.hasDelete()
                 ? removals.begin(login, "Delete", command.getDelete().getName())
-                : removals.begin(login, "ForceRelease", "object " + lock + " " + name(lock) + key);
+                : removals.begin(login, "ForceRelease", target + key);
     }
 
     /** Records the removals whose outcomes this node may never read. */

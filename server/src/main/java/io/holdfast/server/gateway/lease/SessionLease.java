@@ -2,7 +2,9 @@
 package io.holdfast.server.gateway.lease;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.SessionRow;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lease of one session on the leader. A client counts its lease from the sending of the last keep-alive that was
@@ -21,6 +23,7 @@ final class SessionLease {
 
     private final ByteString secret;
     private final long user;
+    private final SessionMode mode;
     private final long ttlNanos;
     private long renewedAt;
     /** True if a message arrived over the latest connection, so that the client has received Welcome. */
@@ -37,6 +40,7 @@ final class SessionLease {
     SessionLease(SessionRow row, long now) {
         this.secret = row.getSecret();
         this.user = row.getUser();
+        this.mode = row.getMode();
         this.ttlNanos = row.getTtl();
         this.renewedAt = now;
         this.disconnectedAt = now;
@@ -44,6 +48,12 @@ final class SessionLease {
 
     long user() {
         return user;
+    }
+
+    /** Returns the secret if the calls of a user share the session; else null. */
+    @Nullable
+    ByteString sharedSecret() {
+        return mode == SessionMode.SHARED_CALLS ? secret : null;
     }
 
     boolean hasSecret(ByteString shown) {
@@ -74,7 +84,7 @@ final class SessionLease {
     }
 
     synchronized void detach(long now) {
-        inGrace = confirmed;
+        inGrace = confirmed && mode == SessionMode.STREAM; // other callers cannot notice the end of the stream
         disconnectedAt = now;
     }
 
@@ -99,6 +109,9 @@ final class SessionLease {
     synchronized long nanosLeft(long graceNanos, long now) {
         if (expired) {
             return PROPOSE_AGAIN_NANOS - (now - proposedAt);
+        }
+        if (mode == SessionMode.SHARED_CALLS) {
+            return Long.MAX_VALUE; // each of its holds and waits has its own time
         }
         long left = ttlNanos + DRIFT_NANOS - (now - renewedAt);
         return inGrace && claims == 0 ? Math.min(left, graceNanos - (now - disconnectedAt)) : left;

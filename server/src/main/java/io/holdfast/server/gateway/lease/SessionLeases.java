@@ -3,9 +3,12 @@ package io.holdfast.server.gateway.lease;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.statemachine.rows.SessionRow;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -58,6 +61,24 @@ public final class SessionLeases {
     public boolean hasSecret(SessionId session, ByteString secret) {
         SessionLease lease = leases.get(session);
         return lease != null && lease.hasSecret(secret);
+    }
+
+    /** Returns the newest session that the calls of each user share, by the user. It visits all sessions. */
+    public Map<Long, SessionKey> shared() {
+        Map<Long, SessionKey> keys = new HashMap<>();
+        leases.forEach((session, lease) -> {
+            ByteString secret = lease.sharedSecret();
+            if (secret != null) {
+                keys.merge(
+                        lease.user(),
+                        SessionKey.newBuilder()
+                                .setSession(session.value())
+                                .setSecret(secret)
+                                .build(),
+                        (one, other) -> one.getSession() > other.getSession() ? one : other);
+            }
+        });
+        return keys;
     }
 
     /** Notes that the client has sent a message over its connection. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.stream;
 
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
@@ -24,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * Runs one command in a session of its own, over a stream within the process. So the command passes the same checks
  * of rights, limits and disks as that of a client, and the log needs no further type of item.
  */
-final class LocalSession extends ServerCallStreamObserver<ServerFrame> {
+final class LocalSession extends LocalStream {
     /** Maximum time to wait for each frame. */
     private static final int SECONDS = 10;
 
@@ -87,37 +86,4 @@ final class LocalSession extends ServerCallStreamObserver<ServerFrame> {
     public void onCompleted() {
         received.add(ServerFrame.getDefaultInstance());
     }
-
-    // One request at a time needs no flow control.
-
-    @Override
-    public boolean isReady() {
-        return true;
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return false;
-    }
-
-    @Override
-    public void setOnCancelHandler(Runnable handler) {}
-
-    @Override
-    public void setOnReadyHandler(Runnable handler) {}
-
-    @Override
-    public void disableAutoRequest() {}
-
-    @Override
-    public void disableAutoInboundFlowControl() {}
-
-    @Override
-    public void request(int count) {}
-
-    @Override
-    public void setCompression(String compression) {}
-
-    @Override
-    public void setMessageCompression(boolean enable) {}
 }

@@ -137,7 +137,8 @@ final class RequestRouter implements RequestWindow.Target {
                 .build();
         GatewayRequest.Append append = GatewayRequest.Append.of(
                 LogItem.newBuilder().setCommand(admitted).build(), share, call);
-        RemovalAudit.Removal removal = permissions.beginRemoval(stream.identity.login(), command);
+        RemovalAudit.Removal removal =
+                permissions.beginRemoval(stream.identity.loginOf(command.getSequence()), command);
         if (removal == null) {
             batcher.add(append);
         } else {

@@ -224,6 +224,7 @@ final class SessionHandshake {
                 .setSecret(ByteString.copyFrom(secret))
                 .setAcknowledgesAtOnce(hello.getAcknowledgesAtOnce())
                 .setUser(stream.identity.login().user())
+                .setMode(stream.identity.mode())
                 .build();
         batcher.add(opening(stream, open));
     }

@@ -180,7 +180,7 @@ final class SessionStream implements UnopenedStreams.Stream {
     /** Adds a result to the next frame of results. Returns whether it is the first one of that frame. */
     boolean add(Result result) {
         try {
-            shared.permissions().audit(identity.login(), result);
+            shared.permissions().audit(identity.loginOf(result.getId()), result);
             int bytes = result.getSerializedSize();
             boolean first = queue.add(result, bytes);
             sizes.learn(result, bytes);

@@ -6,6 +6,9 @@ import io.holdfast.server.access.Login;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.log.SessionMode;
+import java.util.Objects;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Credentials of one session stream, and its user once they are checked. Safe for any thread. */
@@ -14,6 +17,29 @@ final class StreamIdentity {
     private volatile Login login = Login.anonymous("");
     private volatile Caller caller = new Caller(0, 0);
     private volatile Credentials credentials = origin == null ? new Credentials("", null, "") : origin.credentials();
+
+    private volatile SessionMode mode = SessionMode.STREAM;
+    private volatile LongFunction<@Nullable Login> senders = id -> null;
+
+    /**
+     * Declares, before Hello, that the stream carries single calls of one user. Each call has its own credentials.
+     *
+     * @param ofCalls returns the sender of the request with an id
+     */
+    void carryCalls(SessionMode ofSession, Login first, LongFunction<@Nullable Login> ofCalls) {
+        mode = ofSession;
+        senders = ofCalls;
+        login = new Login(first.user(), first.name(), first.address(), policy -> policy.user(first.user()) != null);
+    }
+
+    SessionMode mode() {
+        return mode;
+    }
+
+    /** Returns the sender of a request, for the audit log. */
+    Login loginOf(long id) {
+        return Objects.requireNonNullElse(senders.apply(id), login);
+    }
 
     /** Sets the credentials of a stream without a connection, before its Hello. */
     void present(Credentials given) {

@@ -6,6 +6,7 @@ import io.holdfast.server.access.Login;
 import io.holdfast.server.access.LoginException;
 import io.holdfast.server.gateway.admission.Permissions;
 import io.holdfast.statemachine.access.Policy;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.SessionRow;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,10 @@ final class StreamLogins {
 
     /** Runs an action, maybe on another thread, if the credentials of the stream are valid. Else it ends the stream. */
     void authenticate(SessionStream stream, Policy policy, Runnable action) {
+        if (stream.identity.mode() != SessionMode.STREAM) {
+            continueAs(stream.identity.login(), stream, action);
+            return;
+        }
         CompletableFuture<Login> unused = authenticator
                 .authenticate(stream.identity.credentials(), policy)
                 .whenComplete((login, failure) -> {
@@ -53,7 +58,7 @@ final class StreamLogins {
 
     /** Returns whether the stream may resume the session. Else it ends the stream. */
     boolean mayResume(SessionStream stream, SessionRow session, Policy policy) {
-        if (stream.identity.mayOwn(session.getUser(), policy)) {
+        if (stream.identity.mayOwn(session.getUser(), policy) && stream.identity.mode() == session.getMode()) {
             return true;
         }
         String detail = "The session belongs to another user, or to none. Open a new session.";

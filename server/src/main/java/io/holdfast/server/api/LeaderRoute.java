@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.api;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.CallRequest;
+import io.holdfast.protocol.v1.CallResponse;
+import io.holdfast.protocol.v1.CallsGrpc;
+import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.protocol.v1.StreamRefused;
+import io.holdfast.server.access.Credentials;
+import io.holdfast.server.access.UserShares;
+import io.holdfast.server.config.AdvertisedAddresses;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.HostAddresses;
+import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.discovery.PeerChannels;
+import io.holdfast.server.gateway.stream.ClusterDirectory;
+import io.holdfast.server.gateway.stream.LeaderCalls;
+import io.holdfast.server.tls.PortTls;
+import java.net.ConnectException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes calls to the leader: within the process, or to its {@link CallService}. It repeats a call during an election,
+ * if that is safe. Only the event loop of the HTTP port uses it, until it is closed.
+ */
+final class LeaderRoute implements AutoCloseable {
+    /** Time without a leader after which a call fails. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Less than the calls that the leader allows for one connection. Further ones would queue behind the waits. */
+    private static final int CALLS_PER_CONNECTION = 900;
+
+    private static final int CHECK_MILLIS = 200;
+    private static final CallResponse NO_LEADER = CallResponse.newBuilder()
+            .setFrame(ServerFrame.newBuilder().setNotLeader(NotLeader.getDefaultInstance()))
+            .build();
+
+    private final NodeConfig config;
+    private final LeaderCalls local;
+    private final ClusterDirectory directory;
+    private final Optional<PortTls> tls;
+    private volatile @Nullable Remote remote;
+    private boolean isChecking;
+
+    /** @param calls has the number of a connection once for each of its calls */
+    private record Remote(
+            String node, String advertised, Endpoint address, PeerChannels channels, Multiset<Integer> calls) {}
+
+    LeaderRoute(NodeConfig config, LeaderCalls local, ClusterDirectory directory, Optional<PortTls> tls) {
+        this.config = config;
+        this.local = local;
+        this.directory = directory;
+        this.tls = tls;
+    }
+
+    /** Returns the answer, on the event loop. It is uncertain if any attempt was. */
+    CompletableFuture<CallResponse> send(ApiRequest caller, CallRequest call, boolean isRepeatable) {
+        Attempts attempts = new Attempts(caller, call, isRepeatable);
+        attempts.next();
+        return attempts.answer;
+    }
+
+    private final class Attempts {
+        final CompletableFuture<CallResponse> answer = new CompletableFuture<>();
+        final long begun = System.nanoTime();
+        final ApiRequest caller;
+        final CallRequest call;
+        final boolean isRepeatable;
+        boolean isUncertain;
+        int failures;
+        long failingSince;
+
+        Attempts(ApiRequest caller, CallRequest call, boolean isRepeatable) {
+            this.caller = caller;
+            this.call = call;
+            this.isRepeatable = isRepeatable;
+        }
+
+        int millisLeft() {
+            return call.getWaitMillis() - (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+        }
+
+        void next() {
+            CallRequest rest = failures == 0
+                    ? call
+                    : call.toBuilder().setWaitMillis(Math.max(1, millisLeft())).build();
+            try {
+                CompletableFuture<Void> unused = (local.isServing()
+                                ? local.call(caller.login(), rest)
+                                : forward(caller, rest))
+                        .thenAcceptAsync(this::answered, caller.connection().eventLoop());
+            } catch (RuntimeException e) {
+                answer.completeExceptionally(ApiError.of(e).uncertainIf(isUncertain));
+            }
+        }
+
+        void answered(CallResponse response) {
+            isUncertain |= response.getUncertain();
+            if (response.getFrame().hasNotLeader() && (isRepeatable || !isUncertain)) {
+                failingSince = failures++ == 0 ? System.nanoTime() : failingSince;
+                int pause = Math.min(25 * failures, CHECK_MILLIS);
+                if (System.nanoTime() - failingSince < PATIENCE_NANOS && millisLeft() > pause) {
+                    Future<?> unused =
+                            caller.connection().eventLoop().schedule(this::next, pause, TimeUnit.MILLISECONDS);
+                    return;
+                }
+            }
+            answer.complete(
+                    isUncertain ? response.toBuilder().setUncertain(true).build() : response);
+        }
+    }
+
+    private CompletableFuture<CallResponse> forward(ApiRequest caller, CallRequest call) {
+        EventLoop loop = caller.connection().eventLoop();
+        if (!isChecking || remote == null) {
+            findLeader();
+        }
+        Remote leader = remote;
+        if (leader == null) {
+            return CompletableFuture.completedFuture(NO_LEADER);
+        }
+        String authorization = caller.credentials().authorization();
+        if (authorization.isEmpty() && caller.login().user() != UserShares.NO_USER) {
+            throw redirect(leader.node, caller.head().uri());
+        }
+        int free = 0;
+        while (leader.calls.count(free) >= CALLS_PER_CONNECTION) {
+            free++;
+        }
+        Integer connection = free;
+        ListenableFuture<CallResponse> sent = CallsGrpc.newFutureStub(
+                        leader.channels.to(connection.toString(), leader.address))
+                // Without a header, the leader would take the certificate of this node for that of the caller.
+                .withInterceptors(Credentials.sending(authorization.isEmpty() ? "None" : authorization))
+                .withExecutor(loop)
+                .withMaxInboundMessageSize(4 * Limits.FRAME_BYTES)
+                .withDeadlineAfter(call.getWaitMillis() + 2_000L, TimeUnit.MILLISECONDS)
+                .call(call.toBuilder().setAddress(caller.login().address()).build());
+        leader.calls.add(connection);
+        checkLater(loop);
+        CompletableFuture<CallResponse> answer = new CompletableFuture<>();
+        sent.addListener(
+                () -> {
+                    leader.calls.remove(connection);
+                    try {
+                        answer.complete(Futures.getDone(sent));
+                    } catch (ExecutionException e) {
+                        answer.complete(failed(Status.fromThrowable(e)));
+                    }
+                },
+                Runnable::run);
+        return answer;
+    }
+
+    private ApiError redirect(String leader, String uri) {
+        String detail = "Only the leader " + leader + " can serve a caller that has only a certificate.";
+        return config.member(leader)
+                .map(member -> new ApiError(307, "NOT_LEADER", detail)
+                        .withHeader(
+                                "Location",
+                                config.security().url(member.advertised().http()) + uri))
+                .orElseGet(() -> ApiError.unavailable(detail));
+    }
+
+    private static CallResponse failed(Status status) {
+        StreamRefused.Builder refused = StreamRefused.newBuilder().setDetail(String.valueOf(status.getDescription()));
+        CallResponse.Builder response = NO_LEADER.toBuilder();
+        switch (status.getCode()) {
+            case UNIMPLEMENTED -> response.setFrame(LeaderCalls.unsupported());
+            case UNAUTHENTICATED -> response.getFrameBuilder().setRefused(refused.setUnauthenticated(true));
+            case RESOURCE_EXHAUSTED ->
+                response.setUncertain(true).getFrameBuilder().setRefused(refused.setRetry(true));
+            default -> response.setUncertain(!(status.getCause() instanceof ConnectException));
+        }
+        return response.build();
+    }
+
+    /** Follows the leader while calls are open, because a leader that hangs ends none of them. */
+    private void checkLater(EventLoop loop) {
+        Remote leader = remote;
+        if (!isChecking && leader != null && !leader.calls.isEmpty()) {
+            isChecking = true;
+            Future<?> unused = loop.schedule(
+                    () -> {
+                        isChecking = false;
+                        findLeader();
+                        checkLater(loop);
+                    },
+                    CHECK_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void findLeader() {
+        NotLeader hint = directory.hint();
+        Remote known = remote;
+        if (known == null || !known.advertised.equals(hint.getLeaderAddress())) {
+            close();
+            if (!hint.getLeaderAddress().isEmpty()) {
+                Endpoint address = config.routeTo(hint.getLeader())
+                        .map(AdvertisedAddresses.Route::client)
+                        .orElseGet(() -> Endpoint.parse(hint.getLeaderAddress()));
+                remote = new Remote(
+                        hint.getLeader(),
+                        hint.getLeaderAddress(),
+                        address,
+                        new PeerChannels(tls, HostAddresses.SYSTEM),
+                        HashMultiset.create());
+            }
+        }
+    }
+
+    /** Fails the calls to the present leader. */
+    @Override
+    public void close() {
+        Remote known = remote;
+        remote = null;
+        if (known != null) {
+            known.channels.close();
+        }
+    }
+}
