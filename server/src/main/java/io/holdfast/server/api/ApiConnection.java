@@ -194,7 +194,7 @@ final class ApiConnection extends ChannelInboundHandlerAdapter {
             HttpUtil.setKeepAlive(head, false);
         }
         long length = HttpUtil.getContentLength(head, 0L);
-        if (!isClient && (length > 0 || HttpUtil.isTransferEncodingChunked(head))) {
+        if (head.method().name().equals("GET") && (length > 0 || HttpUtil.isTransferEncodingChunked(head))) {
             throw ApiError.invalid("body", "this request has none");
         }
         requireSize(length);

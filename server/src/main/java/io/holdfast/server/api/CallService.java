@@ -11,7 +11,6 @@ import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.access.Login;
-import io.holdfast.server.access.UserShares;
 import io.holdfast.server.admin.CallGuard;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.HostAddresses;
@@ -27,18 +26,15 @@ final class CallService extends CallsGrpc.CallsImplBase {
     private final ClusterDirectory directory;
     private final BytePool requests;
     private final BytePool answers;
-    private final UserShares open;
     private final LastResult<List<Member>, List<String>> hosts = new LastResult<>(members -> members.stream()
             .map(member -> Endpoint.parse(member.getAddress()).host())
             .toList());
 
-    /** @param limit maximum number of calls without an answer */
-    CallService(LeaderCalls calls, ClusterDirectory directory, BytePool requests, BytePool answers, int limit) {
+    CallService(LeaderCalls calls, ClusterDirectory directory, BytePool requests, BytePool answers) {
         this.calls = calls;
         this.directory = directory;
         this.requests = requests;
         this.answers = answers;
-        this.open = new UserShares(limit);
     }
 
     @Override
@@ -70,15 +66,7 @@ final class CallService extends CallsGrpc.CallsImplBase {
         } catch (ApiError full) {
             return CompletableFuture.completedFuture(refusal(String.valueOf(full.getMessage()), false));
         }
-        if (!open.tryTake(login.user())) {
-            queued.resize(0);
-            return CompletableFuture.completedFuture(
-                    refusal("The leader has too many open calls (limits.connections). Try again later.", false));
-        }
-        return calls.call(login, request).whenComplete((response, failure) -> {
-            open.release(login.user());
-            queued.resize(0);
-        });
+        return calls.call(login, request).whenComplete((response, failure) -> queued.resize(0));
     }
 
     private static CallResponse refusal(String detail, boolean isUncertain) {

@@ -92,8 +92,7 @@ public final class HttpApi implements AutoCloseable {
         this.limits = new LimitMetrics(registry);
         this.requests = new BytePool("limits.queued-bytes", config.limits().queuedBytes(), limits);
         this.answers = new BytePool("limits.unsent-bytes", config.limits().unsentBytes() / 2, limits);
-        this.calls = new LeaderCalls(
-                config.self().name(), gateway.service(), gateway.log().batcher());
+        this.calls = new LeaderCalls(config, gateway.service(), gateway.log().batcher());
         this.leader = new LeaderRoute(config, calls, directory, security.tls().client());
         this.watchThread = NodeThreads.scheduler("http-watches");
         counter(200);
@@ -101,13 +100,7 @@ public final class HttpApi implements AutoCloseable {
 
     /** Returns the service for the client port, which other nodes call. */
     public ServerServiceDefinition service() {
-        return new CallService(
-                        calls,
-                        directory,
-                        requests,
-                        answers,
-                        config.limits().counts().connections())
-                .bindService();
+        return new CallService(calls, directory, requests, answers).bindService();
     }
 
     /**

@@ -45,6 +45,10 @@ public final class HttpPort implements AutoCloseable {
     private final Channel listening;
     private final LimitMetrics metrics;
     private final Extension extension;
+
+    /** All connections, including those that the extension has kept. */
+    private final Set<Channel> all = ConcurrentHashMap.newKeySet();
+
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
 
     /** Connections without a request, oldest first. Only the event loop uses them. */
@@ -106,10 +110,12 @@ public final class HttpPort implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection
     private void accept(Channel connection, Optional<PortTls> tls, Handler handler) {
+        all.add(connection);
         silent.add(connection);
         connection.closeFuture().addListener(closed -> {
             silent.remove(connection);
             open.remove(connection);
+            all.remove(connection);
         });
         HttpExchange exchange = new HttpExchange(handler, () -> silent.remove(connection));
         ChannelHandler first = extension.handlers.apply(new Connection(exchange::certificate, () -> {
@@ -132,6 +138,10 @@ public final class HttpPort implements AutoCloseable {
     @Override
     public void close() {
         listening.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+        // An event loop that stops while it runs tasks leaves its connections open.
+        all.forEach(connection -> {
+            ChannelFuture unused = connection.close();
+        });
         // NIO frees the port only when the event loop runs again.
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
     }

@@ -87,9 +87,12 @@ class HttpSecurityIT {
         return caller(new TlsContext(TlsSettings.SYSTEM.trusting(certificates.ca())));
     }
 
-    private static Caller with(AccessChanged token) throws IOException {
+    private static Caller with(AccessChanged token) {
         Caller caller = anonymous().with("Authorization: Bearer " + token.getToken());
-        caller.post("objects/names", "").ok();
+        Eventually.eventually(
+                "the follower has the token",
+                Http.PATIENCE,
+                () -> caller.post("objects/names", "").status() == 200);
         return caller;
     }
 
@@ -144,8 +147,6 @@ class HttpSecurityIT {
             assertThat(bob.release(held).error()).isEqualTo("401 UNAUTHENTICATED");
             assertThat(watch.event()).containsEntry("event", "end");
         }
-        bob.with("Authorization: Bearer " + token("bob").getToken())
-                .release(held)
-                .ok();
+        bob.with(with(token("bob")).headers().get(0)).release(held).ok();
     }
 }

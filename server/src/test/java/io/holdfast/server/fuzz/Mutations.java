@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Creates random messages of any type from their descriptors, and damages bytes. */
@@ -18,6 +19,9 @@ record Mutations(Random random) {
     };
     private static final List<String> TEXTS =
             List.of("", "a", "b", "fuzz/1", "fuzz/2", "q", "d", "~", "\0", "é€", "x".repeat(600));
+
+    /** Fields that are set rarely, because most requests with them are refused at once. */
+    private static final Pattern OF_CALLS = Pattern.compile("holdfast.v1.(Command|Query).(name|opening|request_key)");
 
     <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
@@ -30,6 +34,7 @@ record Mutations(Random random) {
         type.getRealOneofs().forEach(oneof -> fields.add(pick(oneof.getFields())));
         type.getFields().stream()
                 .filter(field -> field.getRealContainingOneof() == null)
+                .filter(field -> !OF_CALLS.matcher(field.getFullName()).matches() || random.nextInt(16) == 0)
                 .filter(field -> field.getName().equals("object") || random.nextBoolean())
                 .forEach(fields::add);
         for (Descriptors.FieldDescriptor field : depth == 0 ? List.<Descriptors.FieldDescriptor>of() : fields) {

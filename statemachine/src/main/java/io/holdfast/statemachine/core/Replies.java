@@ -288,7 +288,9 @@ public final class Replies {
             return content(view, new View.Row<>(key, reply));
         }
         SessionRow row = Sessions.find(view, session);
-        return row != null && row.hasLastRemoval() && row.getLastSequence() == sequence ? row.getLastRemoval() : null;
+        return row != null && row.hasLastRemoval() && row.getLastSequence() == sequence
+                ? Tables.REPLIES.parse(row.getLastRemoval().toByteArray())
+                : null;
     }
 
     private static Outcome content(View view, View.Row<Outcome> reply) {

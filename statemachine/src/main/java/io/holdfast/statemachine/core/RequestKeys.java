@@ -127,7 +127,9 @@ public final class RequestKeys {
                         .upsert(
                                 Tables.SESSIONS,
                                 Sessions.key(session),
-                                row.toBuilder().setLastRemoval(outcome).build());
+                                row.toBuilder()
+                                        .setLastRemoval(outcome.toByteString())
+                                        .build());
             }
         }
     }

@@ -20,6 +20,7 @@ import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.access.Login;
 import io.holdfast.server.access.UserShares;
+import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.LeaderTerm;
@@ -55,6 +56,10 @@ public final class LeaderCalls implements AutoCloseable {
 
     private final StreamContext context;
     private final Batcher batcher;
+
+    /** Calls without an answer. Their callers may have disconnected, so the limit of sockets does not bound them. */
+    private final UserShares open;
+
     private final ScheduledExecutorService thread;
 
     /** Calls without an answer, with their deadlines. One timer for all is cheaper than one for each. */
@@ -63,10 +68,11 @@ public final class LeaderCalls implements AutoCloseable {
     private boolean isSweeping;
     private final Map<Owner, CallLink> links = new HashMap<>();
 
-    public LeaderCalls(String node, SessionService service, Batcher batcher) {
+    public LeaderCalls(NodeConfig config, SessionService service, Batcher batcher) {
+        this.open = new UserShares(config.limits().counts().connections());
         this.context = service.context;
         this.batcher = batcher;
-        this.thread = NodeThreads.scheduler("calls-" + node);
+        this.thread = NodeThreads.scheduler("calls-" + config.self().name());
     }
 
     /** Returns whether this node leads. */
@@ -74,12 +80,23 @@ public final class LeaderCalls implements AutoCloseable {
         return context.leadership.current() != null;
     }
 
-    /** Returns the answer to a call. The future never fails. Its callers bound the number of calls. */
+    /** Returns the answer to a call. The future never fails. */
     public CompletableFuture<CallResponse> call(Login login, CallRequest request) {
+        boolean isCounted = open.tryTake(login.user());
+        if (!isCounted && !isUrgent(request.getFrame())) {
+            return CompletableFuture.completedFuture(CallResponse.newBuilder()
+                    .setFrame(exhausted(OpenStreams.NAME, "The leader has too many calls without an answer."))
+                    .build());
+        }
         CompletableFuture<CallResponse> answer = new CompletableFuture<>();
         long deadline =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(request.getWaitMillis(), MAX_WAIT_MILLIS));
-        CompletableFuture<CallResponse> result = answer.whenComplete((response, failure) -> deadlines.remove(answer));
+        CompletableFuture<CallResponse> result = answer.whenComplete((response, failure) -> {
+            deadlines.remove(answer);
+            if (isCounted) {
+                open.release(login.user());
+            }
+        });
         execute(() -> {
             deadlines.put(answer, deadline);
             sweepLater();
@@ -165,18 +182,22 @@ public final class LeaderCalls implements AutoCloseable {
                     "The encoded request has " + frame.getSerializedSize() + " bytes; the limit is "
                             + Limits.FRAME_BYTES + ". Send several requests.");
         }
-        if (link != null
-                && isRequest
-                && link.isPaused()
-                && !(frame.getSerializedSize() < 1 << 10
-                        && RequestWindow.describe(only).mayGiveBack())) {
-            context.shared.metrics().limits().refused("limits.queued-bytes");
-            return refused(
-                    RefusalCode.RESOURCE_EXHAUSTED,
-                    "limits.queued-bytes",
-                    "Too many requests of this session wait for the log. Try again later.");
-        }
-        return null;
+        return link != null && link.isPaused() && !isUrgent(frame)
+                ? exhausted("limits.queued-bytes", "Too many requests of this session wait for the log.")
+                : null;
+    }
+
+    /** Returns whether a call keeps a session or frees something, so that overload must not refuse it. */
+    private static boolean isUrgent(ClientFrame frame) {
+        return !frame.hasHello()
+                && frame.getSerializedSize() < 1 << 10
+                && frame.getRequests().getRequestsList().stream()
+                        .allMatch(request -> RequestWindow.describe(request).mayGiveBack());
+    }
+
+    private ServerFrame exhausted(String limit, String cause) {
+        context.shared.metrics().limits().refused(limit);
+        return refused(RefusalCode.RESOURCE_EXHAUSTED, limit, cause + " Try again later.");
     }
 
     /** Returns the answer of a cluster whose version is too low. */
@@ -189,7 +210,7 @@ public final class LeaderCalls implements AutoCloseable {
     }
 
     /** Returns the answer to a call that had no effect. */
-    public static ServerFrame refused(RefusalCode code, String bound, String detail) {
+    private static ServerFrame refused(RefusalCode code, String bound, String detail) {
         Refusal.Builder refusal =
                 Refusal.newBuilder().setCode(code).setBound(bound).setDetail(detail);
         Result.Builder result =
