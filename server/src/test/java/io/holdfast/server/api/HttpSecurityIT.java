@@ -121,7 +121,7 @@ class HttpSecurityIT {
         }
         awaitAudit("refusals", "ann.*secret");
         app.post("objects/delete", "{'name':'secret'}").ok();
-        awaitAudit("actions", "(?i)app.*Delete.*accepted.*secret");
+        awaitAudit("objects", "app.*Delete.*accepted.*secret");
         String session = "Holdfast-Session: " + ann.post("sessions/open", "").get("session");
         assertThat(app.with(session).post("sessions/keep-alive", "").status()).isEqualTo(410);
         assertThat(ann.post("sessions/open", "").error()).isEqualTo("429 RESOURCE_EXHAUSTED limits.sessions-per-user");

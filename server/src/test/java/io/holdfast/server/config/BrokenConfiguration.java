@@ -34,7 +34,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
      * lines.
      */
     private static final String MISTAKES = """
-            cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, tls, audit, sessions, limits, raft, snapshots, disk, max-version, metrics, logging
+            cluster: test       ~ clutser: test         ~ FILE:1: clutser: unknown key; the known keys are cluster, nodes, insecure, tls, audit, sessions, limits, raft, snapshots, disk, max-version, metrics, logging, http-api
                                 ~ tls: {raft: {certificate: a, key: b}} ~ FILE:6: tls.raft: the key 'ca' is missing
                                 ~ tls: {raft: {client-certificates: none}} ~ FILE:6: tls.raft.client-certificates: unknown key; the known keys are certificate, key, ca, crl, key-password-file
             cluster: test       ~                       ~ FILE: the key 'cluster' is missing

@@ -3,11 +3,13 @@ package io.holdfast.server.gateway.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.fixture.Requests;
 import io.holdfast.server.gateway.log.VersionGate;
+import io.holdfast.statemachine.core.RequestKeys;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,7 @@ class VersionGateTest {
             case INT -> 1;
             case BOOLEAN -> true;
             case STRING -> "text";
+            case BYTE_STRING -> ByteString.copyFrom(new byte[RequestKeys.KEY_BYTES]);
             case MESSAGE -> command.newBuilderForField(field).build();
             default -> throw new AssertionError("add a value for " + field);
         };

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.SessionRow;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -255,5 +256,24 @@ class SessionLeasesTest {
         assertThat(expiredAt(3 * TTL)).isEmpty();
         attach(B, 3 * TTL);
         assertThat(expiredAt(4 * TTL + DRIFT + 1)).containsExactly(B);
+    }
+
+    @Test
+    void sessionsOfSingleCalls_haveNoGracePeriod_andASharedOneNoEnd() {
+        SessionLeases ofCalls = new SessionLeases(1);
+        for (SessionMode mode : List.of(SessionMode.CALLS, SessionMode.SHARED_CALLS)) {
+            SessionId id = new SessionId(mode.getNumber());
+            ofCalls.attach(
+                    id,
+                    SessionRow.newBuilder()
+                            .setTtl(10_000_000_000L)
+                            .setMode(mode)
+                            .build(),
+                    0);
+            ofCalls.renew(id, 0);
+            ofCalls.detach(id, 0);
+        }
+        assertThat(ofCalls.markExpired(10_000_000_000L)).isEmpty();
+        assertThat(ofCalls.markExpired(99_000_000_000L)).containsExactly(new SessionId(SessionMode.CALLS_VALUE));
     }
 }
