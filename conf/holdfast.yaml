@@ -59,6 +59,10 @@ sessions:
   #max-ttl: 5m
   # Time in which a client must reconnect after its connection has closed, or its session expires. Less than ttl.
   #grace: 2s
+  # Lets idle clients with ephemeral entries or registrations send as few keep-alives as those that hold nothing. Such
+  # an entry then outlives a failed client by up to a third of its TTL more (at most 5s), and a registration notices
+  # within a minute instead of a second that another client has removed its entry.
+  #rest-with-entries: false
 
 # Limits that protect the memory of a node.
 limits:

@@ -43,6 +43,7 @@ def test_one_reachable_follower_is_enough(cluster, connect, name, monkeypatch):
 
     monkeypatch.setattr(keeper, "Stream", only_to_follower)
     link = connect(follower)
+    link.add_listener(lambda state: None)  # a session that rests has no second connection
     assert number(link.call(add(counter(link, name)))) == 1
     until(lambda: (heartbeat := link.keeper._heartbeat) and heartbeat._own_answer_at > 0)
 

@@ -18,6 +18,7 @@ from holdfast._core import pb, threads
 from holdfast._core.session import Session
 
 _CHECK_SECONDS = 1.0
+_REST_CHECK_SECONDS = 60.0
 _CHECKS_PER_SECOND = 100
 # A session that has a bound entry needs no right to remove it.
 _GONE = (errors.SessionLostError, errors.ClientClosedError, errors.ObjectDeletedError, errors.PermissionDeniedError)
@@ -70,6 +71,8 @@ class Registration(LongLived[M]):
         """Sends a check or a write, if one is due."""
         if self._lifecycle.ended or not self._lifecycle.due:
             return None
+        if self._keeper.welcome.rests_with_entries and not self._lifecycle.obstacle:
+            interval = max(interval, _REST_CHECK_SECONDS)
         if not self.registered:
             request = Request(self._again)
         elif time.monotonic() - self._checked_at >= interval:

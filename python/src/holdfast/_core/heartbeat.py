@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import time
 
 from holdfast._core import pb
@@ -12,17 +13,26 @@ from holdfast._core.settings import Settings
 from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
 
+_ACTIVE_ANSWERS = 4  # a single call between two rests causes fewer, and is not worth a second connection
+
 
 class Heartbeat:
     """Sends keep-alives on a second connection, where they do not wait behind data, and on the session's own.
 
-    The nonce is the time of sending, so the answer contains the start of the lease.
+    The nonce is the time of sending, so the answer contains the start of the lease. The leader may grant an idle
+    session a rest, which needs no keep-alives and no second connection. The lease then starts at its end.
     """
 
     def __init__(self, settings: Settings, session: Session, main: Stream, welcome: pb.Welcome, now: float) -> None:
         self.stream: Stream | None = None
         self.answered_at = self.bytes_at = now
         """Times of the last answer on either connection, and of the last bytes on that of the session."""
+        self.rest_end = 0.0
+        """End of the current rest by `time.monotonic`, or 0."""
+        self.used = True
+        """Whether the session was used since the last keep-alive. It has no rest then, and accepts none."""
+        self._idle_from = math.inf  # first nonce whose answer may begin a rest
+        self._answers, self._awaits_answer = _ACTIVE_ANSWERS, False
         self._settings, self._session, self._main, self._welcome = settings, session, main, welcome
         self._interval = min(0.5, session.grace / 4)
         self._confirm = 0.0
@@ -44,14 +54,25 @@ class Heartbeat:
     @property
     def due(self) -> float:
         """Time of the next keep-alive, by `time.monotonic`."""
-        return self._sent_at + self._interval * 0.75
+        return self.rest_end or self._sent_at + self._interval * 0.75
 
-    def tick(self, now: float) -> None:
+    def use(self) -> None:
+        """Ends a rest, and declines those that are on their way. It must precede each request, unless `used` is set."""
+        self.used, self._idle_from = True, math.inf
+        self._session.end_rest()
+        if self.rest_end:
+            self._sent_at, self.rest_end = min(self.rest_end, time.monotonic()), 0.0
+
+    def tick(self, now: float, awaits_results: bool = False) -> None:
         sent_at = time.monotonic()
         if sent_at < self.due:
             return
         self._sent_at, nonce = sent_at, int(sent_at * 1e6)
-        if now >= self._open_at:
+        if not self.used:
+            self._idle_from = min(self._idle_from, nonce)
+        needs_own = awaits_results or self._awaits_answer or self._answers >= _ACTIVE_ANSWERS
+        self.used, self.rest_end, self._awaits_answer = False, 0.0, True
+        if needs_own and now >= self._open_at:
             self.close()
             self._open_at = now + 3 + self._confirm
             route = self._routes.pop(0)
@@ -62,7 +83,8 @@ class Heartbeat:
             self.stream.send(pb.SessionKeepAlive(session=self._welcome.session, nonce=nonce).SerializeToString())
             self.serve(now)
         if now - min(self._own_answer_at, self.bytes_at) >= self._interval:
-            self._main.send(pb.ClientFrame(keep_alive=pb.KeepAlive(nonce=nonce)).SerializeToString())
+            keep_alive = pb.KeepAlive(nonce=nonce, idle=nonce >= self._idle_from)
+            self._main.send(pb.ClientFrame(keep_alive=keep_alive).SerializeToString())
 
     def serve(self, now: float) -> None:
         """Reads and writes the second connection."""
@@ -75,8 +97,14 @@ class Heartbeat:
                 self.close()
 
     def answered(self, answer: pb.KeepAliveAnswer, now: float) -> None:
-        self.answered_at = now
-        self._session.confirmed(min(answer.nonce / 1e6, self._sent_at))
+        self.answered_at, self._awaits_answer = now, False
+        self._answers += 1
+        start = min(answer.nonce / 1e6, self._sent_at)
+        if answer.rest_millis and answer.nonce >= self._idle_from:
+            start = self.rest_end = start + answer.rest_millis / 1000
+            self._answers, self._open_at = 0, now
+            self.close()
+        self._session.confirmed(start)
 
     def close(self) -> None:
         if self.stream:

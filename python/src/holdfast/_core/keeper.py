@@ -58,7 +58,7 @@ class Keeper:
         self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
         self._lost: dict[str, object] = {}
         self._reported = SessionState.LOST
-        self._sent_close = self._finished = False
+        self._sent_close = self._finished = self._observed = False
         # The clock of the timers leaves out pauses of this thread, such as a held GIL. They are no fault of the node.
         self._now = self._ticked_at = self._attempt_at = 0.0
         self._real = self._renewed_at = self._tended_at = self._hello_at = time.monotonic()
@@ -69,6 +69,12 @@ class Keeper:
         elif not self._owner.locked() and (not self._threads or self._threads[-1].ident == threading.get_ident()):
             # Until a thread has its shield, a finalizer may run on it and make a call. Another one then takes over.
             self._threads.append(threads.start("holdfast-start", self._run))
+
+    def observe(self) -> None:
+        """Ends a rest, so that a program which follows the state notices a failure in time."""
+        if not self._observed and (bell := self._bell):
+            self._observed = True
+            bell.ring()
 
     def close(self) -> None:
         begun = time.monotonic()
@@ -119,7 +125,13 @@ class Keeper:
         bell = self._bell = self._bell or Bell()
         bell.armed = True
         self._ledger.take(self._now)
-        due = not self._heartbeat or self._real >= self._heartbeat.due
+        if (heartbeat := self._heartbeat) and not heartbeat.used:
+            if heartbeat.rest_end:  # a rest is no silence of the node
+                heartbeat.answered_at = heartbeat.bytes_at = self._now
+            if self._observed or self.listeners or self.close_by or not self._ledger.is_idle():
+                self._observed = False
+                heartbeat.use()
+        due = not heartbeat or self._real >= heartbeat.due
         if due or self.close_by or self._now - self._ticked_at >= _TICK_SECONDS / 2:
             self._tick()
         poll = polls.new()
@@ -131,6 +143,8 @@ class Keeper:
             stream.register(poll)
             if heartbeat and heartbeat.stream:
                 heartbeat.stream.register(poll)
+            elif heartbeat and heartbeat.rest_end and not self._shield.spent:
+                timeout = max(0, heartbeat.rest_end - time.monotonic())
             self._ledger.deliver(stream.written)  # last, because the callers need the GIL, which `poll` releases
         elif self.search.due > self._now:
             timeout = min(timeout, self.search.due - self._now)
@@ -168,6 +182,7 @@ class Keeper:
         loan = self._loan = self._loan or Loan(stream, bell, self._ledger)
         self.session.run_directly = loan.run
         poll.unregister(stream.wire.fileno())
+        heartbeat.use()
         loan.lend()
         try:
             self._await_return(loan, heartbeat, bell, poll)
@@ -235,7 +250,7 @@ class Keeper:
         elif self._heartbeat.is_dropped(now):
             self._leave("the connection receives nothing", keep_open=True)
         elif not self._sent_close:
-            self._heartbeat.tick(now)
+            self._heartbeat.tick(now, not self._ledger.is_idle())
             if self._real - self._renewed_at > _RENEW_SECONDS:
                 self._renewed_at = self._real
                 for renew in (renewals := self.renewals.copy()).values():
@@ -341,6 +356,7 @@ class Keeper:
     def _leave(self, why: str, keep_open: bool = False) -> None:
         if self._heartbeat:
             self._heartbeat.close()
+            self.session.end_rest()
         if stream := self._stream:
             if not self.close_by:  # a handler may need this client
                 log.debug("connection left address=%s reason=%s", stream.route, why)

@@ -60,7 +60,9 @@ class Link:
 
     @property
     def state(self) -> SessionState:
-        return SessionState.CLOSED if self.closed else self.session.state
+        session = self.session
+        self.keeper.observe()
+        return SessionState.CLOSED if self.closed else session.state
 
     @property
     def limits(self) -> pb.Welcome:
@@ -101,6 +103,7 @@ class Link:
     def add_listener(self, listener: Callable[[SessionState], object]) -> None:
         """Reports changes of the state in this process. Each listener has a lane, so it may block or make calls."""
         self.keeper.listeners.append((listener, threads.Lane("holdfast-listener")))
+        self.keeper.observe()
 
     def remove_listener(self, listener: Callable[[SessionState], object]) -> None:
         with contextlib.suppress(ValueError, StopIteration):

@@ -154,3 +154,7 @@ class Session:
         if self.state is SessionState.SUSPENDED:  # reading the state also makes an expiry final
             self.suspensions += 1
         self._valid_from = max(self._valid_from, sent_at)
+
+    def end_rest(self) -> None:
+        """Lets the lease count from now at the latest. During a rest, it counts from the end of the rest."""
+        self._valid_from = min(self._valid_from, time.monotonic())

@@ -16,6 +16,7 @@ from holdfast.errors import HoldfastError
 from holdfast.managers._anchor import CLOSE_SECONDS
 
 MARGIN_SECONDS = 3.0
+_LONGEST_REST_SECONDS = 5.0
 
 
 class Claim:
@@ -37,6 +38,8 @@ class Claim:
     def acquire(self, link: Link, name: str) -> None:
         """Raises OSError if another server runs. Waits for the grace period first, because it may have crashed."""
         deadline = time.monotonic() + link.limits.grace_millis / 1000 + MARGIN_SECONDS
+        if link.limits.rests_with_entries:
+            deadline += _LONGEST_REST_SECONDS
         while rival := self._rival(self._send(link)):
             if time.monotonic() > deadline:
                 raise OSError(

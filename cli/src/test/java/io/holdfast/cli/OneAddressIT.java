@@ -237,7 +237,8 @@ class OneAddressIT {
     void requestThatTakesLongerThanTheGracePeriod_keepsItsConnection() {
         try (HoldfastClient client = connect()) {
             var dict = client.dict("slow", String.class, String.class);
-            Balancer.Link session = bothLinks().get(0);
+            await(() -> balancer.links().size() == 1); // the session rests
+            Balancer.Link session = balancer.links().get(0);
             session.requestNanos = TimeUnit.MILLISECONDS.toNanos(200);
             dict.put("large", "x".repeat(250 << 10));
             assertThat(balancer.links()).contains(session);

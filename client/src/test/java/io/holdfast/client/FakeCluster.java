@@ -86,6 +86,8 @@ public final class FakeCluster implements AutoCloseable {
 
     /** Makes Welcome announce notices, so that the client tests its idle connection. */
     volatile boolean announcesNotices;
+    /** Rest for each idle keep-alive, whatever the session holds. */
+    volatile int restMillis;
     /** Nonces of the keep-alives on separate streams. */
     final Set<Long> noncesOnStreams = ConcurrentHashMap.newKeySet();
 
@@ -782,6 +784,7 @@ public final class FakeCluster implements AutoCloseable {
                     if (!deafToKeepAlives && session != null) {
                         session.tell(ServerFrame.newBuilder()
                                 .setKeepAlive(KeepAliveAnswer.newBuilder()
+                                        .setRestMillis(frame.getKeepAlive().getIdle() ? restMillis : 0)
                                         .setNonce(frame.getKeepAlive().getNonce()))
                                 .build());
                     }

@@ -115,6 +115,16 @@ public final class HoldfastDriver implements Driver {
         return new Driver.Pair(term::get, () -> term.get().resign());
     }
 
+    @Override
+    public void register(String key) {
+        var unused = client.dict("fleet", String.class, byte[].class).register(key, VALUE);
+    }
+
+    @Override
+    public long session() {
+        return client.sessionId();
+    }
+
     private Driver.Call transfer(SharedDict<String, Long> accounts) {
         accounts.putAll(Map.of("from", 0L, "to", 0L));
         var step = accounts.step();

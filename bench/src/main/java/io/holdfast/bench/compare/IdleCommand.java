@@ -2,12 +2,15 @@
 package io.holdfast.bench.compare;
 
 import io.holdfast.cli.node.NodeLaunch;
-import io.holdfast.client.HoldfastClient;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,6 +22,9 @@ import picocli.CommandLine.Option;
         showDefaultValues = true,
         description = "Measures the processor time and memory of a new cluster with idle sessions. Needs Linux.")
 public final class IdleCommand implements Callable<Integer> {
+    /** Time after which each client has resumed or lost its session: twice the TTL. */
+    private static final long FAILOVER_MILLIS = 20_000;
+
     @Option(
             names = "--sessions",
             split = ",",
@@ -36,46 +42,89 @@ public final class IdleCommand implements Callable<Integer> {
     @Option(names = "--time", paramLabel = "TIME", defaultValue = "20s", description = "The duration of each row.")
     private Duration time = Duration.ZERO;
 
-    private final Deque<HoldfastClient> clients = new ArrayDeque<>();
+    @Option(
+            names = "--peers",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Other systems that run at the same time, such as zookeeper or before.")
+    private List<Product> peers = List.of();
+
+    @Option(names = "--registered", description = "Gives each client of Holdfast a registration.")
+    private boolean isRegistered;
+
+    @Option(names = "--rest-with-entries", description = "Sets that key of the section sessions.")
+    private boolean restsWithEntries;
+
+    @Option(names = "--kill-leader", description = "Kills Holdfast's leader after each row, and counts lost sessions.")
+    private boolean killsLeader;
+
+    private final List<IdleClients> fleets = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeLaunch.prepare(System.err::println);
-        try (Deployment cluster = new Deployment(Product.HOLDFAST, Layout.newResults("idle"))) {
-            cluster.start();
-            try {
-                for (int row = 0; row < sessions.size(); row++) {
-                    resize(cluster, sessions.get(row));
-                    Thread.sleep(warmup.toMillis() / (row == 0 ? 1 : 3));
-                    measure(cluster);
+        Path folder = Layout.newResults("idle");
+        long lost = 0;
+        try {
+            for (Product product : EnumSet.of(Product.HOLDFAST, peers.toArray(Product[]::new))) {
+                Deployment cluster = new Deployment(product, folder);
+                fleets.add(new IdleClients(cluster));
+                if (restsWithEntries && product == Product.HOLDFAST) {
+                    Path config = HoldfastSetup.config(cluster.layout, false);
+                    Files.writeString(config, Files.readString(config) + "sessions: {rest-with-entries: true}\n");
                 }
-            } finally {
-                resize(cluster, 0);
+                cluster.start();
+            }
+            for (int row = 0; row < sessions.size(); row++) {
+                lost += row(sessions.get(row), warmup.toMillis() / (row == 0 ? 1 : 3));
+            }
+        } finally {
+            for (IdleClients fleet : fleets) {
+                fleet.kill();
+                fleet.cluster.close();
             }
         }
-        return 0;
+        return lost == 0 ? 0 : 1;
     }
 
-    private void resize(Deployment cluster, int count) {
-        while (clients.size() < count) {
-            clients.push(HoldfastClient.connect(cluster.layout.clientAddresses()));
+    /** Prints a row, and returns the number of sessions that Holdfast has lost. */
+    private long row(int count, long warmupMillis) throws IOException, InterruptedException {
+        for (IdleClients fleet : fleets) {
+            fleet.connect(count);
+            if (isRegistered && fleet.cluster.product.isHoldfast()) {
+                fleet.request("register");
+            }
         }
-        while (clients.size() > count) {
-            clients.pop().close();
+        IdleClients own = fleets.get(0);
+        Set<String> opened = new HashSet<>(own.request("sessions"));
+        opened.remove("0"); // a client without a session
+        Thread.sleep(warmupMillis);
+        measure(count);
+        if (killsLeader) {
+            own.cluster.kill(own.cluster.leader());
+            Thread.sleep(FAILOVER_MILLIS);
         }
-    }
-
-    private void measure(Deployment cluster) throws IOException, InterruptedException {
-        List<Long> processes = List.of(
-                cluster.pid(0),
-                cluster.pid(1),
-                cluster.pid(2),
-                ProcessHandle.current().pid());
-        Usage before = Usage.read(processes);
-        Thread.sleep(time.toMillis());
-        Usage used = Usage.read(processes).since(before);
+        long lost = count
+                - own.request("sessions").stream().filter(opened::contains).count();
         System.out.printf(
-                "%d sessions: nodes and clients use %s %% of a core; the leader is node %d; largest node %d MiB%n",
-                clients.size(), used.percentages(time.toMillis()), cluster.leader() + 1, used.residentMebibytes());
+                "holdfast, %d sessions: %d lost; the leader has had at most %d MiB resident%n",
+                count, lost, Usage.peakMebibytes(own.cluster.pid(own.cluster.leader())));
+        own.cluster.start();
+        return lost;
+    }
+
+    private void measure(int count) throws IOException, InterruptedException {
+        List<Usage> used = new ArrayList<>();
+        for (IdleClients fleet : fleets) {
+            used.add(fleet.usage());
+        }
+        Thread.sleep(time.toMillis());
+        for (int i = 0; i < fleets.size(); i++) {
+            Usage since = fleets.get(i).usage().since(used.get(i));
+            Product product = fleets.get(i).cluster.product;
+            System.out.printf(
+                    "%s, %d sessions: %d nodes, then the client processes, use %s %% of a core%n",
+                    product, count, product.nodes, since.percentages(time.toMillis()));
+        }
     }
 }

@@ -15,7 +15,7 @@ final class MutualExclusionChecker implements Checker {
 
     @Override
     public void check(History history, Findings findings) {
-        for (List<Operation> lock : history.objects("lock", "rlock", "lock-table")) {
+        for (List<Operation> lock : history.objects("lock", "rlock", "lock-table", "idle-lock")) {
             Ownership.requireAtMost(1, lock, grant -> 1, findings);
             for (Operation again : Select.ok(lock, "reenter")) {
                 boolean isSameSession = again.session() != 0 && again.session() == again.argument(1);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.chaos.gate;
 
+import static io.holdfast.patches.SourcePatch.inClient;
 import static io.holdfast.patches.SourcePatch.inServer;
 import static io.holdfast.patches.SourcePatch.inStateMachine;
 
@@ -45,6 +46,12 @@ final class SynchronizerGates implements Gates {
                     "lock",
                     "pause-client",
                     inServer("gateway/lease/SessionLease.java", "ttlNanos + DRIFT_NANOS", "ttlNanos / 2")),
+            new RedGate(
+                    "lease-overrated-after-rest",
+                    "mutual-exclusion",
+                    "idle-lock",
+                    "",
+                    inClient("internal/session/Sender.java", "session.use();", "")),
             new RedGate(
                     "lock-kept-after-expiry",
                     "liveness",

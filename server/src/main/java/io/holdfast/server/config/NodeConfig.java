@@ -64,8 +64,14 @@ public record NodeConfig(
      * @param minTtl minimum time to live
      * @param maxTtl maximum time to live
      * @param grace time for which a session without a connection is kept
+     * @param restWithEntries whether a session with ephemeral entries may rest
      */
-    public record Sessions(Duration ttl, Duration minTtl, Duration maxTtl, Duration grace) {}
+    public record Sessions(Duration ttl, Duration minTtl, Duration maxTtl, Duration grace, boolean restWithEntries) {
+        /** Creates settings with which ephemeral entries prevent a rest. */
+        public Sessions(Duration ttl, Duration minTtl, Duration maxTtl, Duration grace) {
+            this(ttl, minTtl, maxTtl, grace, false);
+        }
+    }
 
     /**
      * Limits of a node. Above a limit, requests are refused or wait.

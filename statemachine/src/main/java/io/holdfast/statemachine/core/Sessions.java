@@ -5,10 +5,12 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
+import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Owner;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.HoldingRow;
+import io.holdfast.statemachine.rows.ObjectRow;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Rows of sessions, and of what they hold. */
 public final class Sessions {
+    private static final int IDLE_HOLDINGS = 16;
+
     private final EntryContext context;
 
     Sessions(EntryContext context) {
@@ -41,6 +45,28 @@ public final class Sessions {
     /** Returns whether the client of the session makes single calls, and has no stream. */
     public static boolean isForCalls(SessionRow row) {
         return row.getModeValue() != SessionMode.STREAM_VALUE;
+    }
+
+    /**
+     * Returns whether the session is open, holds nothing and waits for nothing. It may have handles.
+     *
+     * @param mayHaveEntries whether it may also have bound entries, in at most 16 objects
+     */
+    public static boolean isIdle(View view, SessionId session, boolean mayHaveEntries) {
+        SessionRow row = find(view, session);
+        int most = mayHaveEntries ? IDLE_HOLDINGS : 0;
+        if (row == null || row.getWaiting() > 0 || row.getHoldings() > most) {
+            return false;
+        }
+        // The count is too low until older data is migrated, so the table decides.
+        var held = view.scan(Tables.HOLDINGS, Tables.HOLDINGS.key(session.value()), most + 1);
+        return held.size() <= most
+                && held.stream().allMatch(each -> hasEntries(view, each.key().number(1)));
+    }
+
+    private static boolean hasEntries(View view, long object) {
+        ObjectRow row = ObjectRegistry.find(view, new ObjectId(object));
+        return row != null && (row.getKind() == Kind.KIND_DICT || row.getKind() == Kind.KIND_SET);
     }
 
     /** Returns the session as an owner, with the names that its client has given. */

@@ -84,6 +84,13 @@ final class Calls {
         return all;
     }
 
+    /** Returns that many clients, and connects the missing ones. */
+    List<Driver> clients(int count) throws Exception {
+        List<Driver> all = new ArrayList<>(further(count - 1));
+        all.add(driver);
+        return all;
+    }
+
     private List<Driver> further(int count) throws Exception {
         while (further.size() < count) {
             further.add(connect.call());

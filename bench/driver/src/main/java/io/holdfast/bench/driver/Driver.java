@@ -52,6 +52,16 @@ public interface Driver {
         throw new UnsupportedOperationException("elections");
     }
 
+    /** Writes an entry that ends with the session, and keeps it. */
+    default void register(String key) {
+        throw new UnsupportedOperationException("registrations");
+    }
+
+    /** Returns the id of the current session. */
+    default long session() {
+        throw new UnsupportedOperationException("ids of sessions");
+    }
+
     /** Returns the call of {@link Operation#QUEUE} or {@link Operation#BULK}. */
     static Call queue(Operation operation, BlockingQueue<byte[]> queue) {
         List<byte[]> items = Collections.nCopies(Operation.BULK_ITEMS, new byte[Operation.VALUE_BYTES]);

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  *   <li>{@code recover} returns when a put is acknowledged; see {@link Callers#recover}.
  *   <li>{@code hold NAME} acquires a lock, and never releases it.
  *   <li>{@code lead NAME} returns when this process is elected, and never resigns.
+ *   <li>{@code connect CLIENTS} opens that many clients in all, and {@code register CLIENTS} registers each one.
+ *   <li>{@code sessions CLIENTS} returns the ids of their sessions, with spaces between.
  * </ul>
  */
 public final class DriverMain {
@@ -72,6 +74,14 @@ public final class DriverMain {
                         .first()
                         .run();
             case "lead" -> calls.driver().campaign(words[1]).first().run();
+            case "connect" -> calls.clients(Integer.parseInt(words[1]));
+            case "register" ->
+                calls.clients(Integer.parseInt(words[1])).forEach(each -> each.register("client-" + each.session()));
+            case "sessions" -> {
+                return calls.clients(Integer.parseInt(words[1])).stream()
+                        .map(each -> Long.toString(each.session()))
+                        .collect(Collectors.joining(" "));
+            }
             default -> throw new IllegalArgumentException("unknown request: " + words[0]);
         }
         return "done";

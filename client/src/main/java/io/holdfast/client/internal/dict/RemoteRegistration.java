@@ -39,6 +39,7 @@ final class RemoteRegistration implements Registration {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteRegistration.class);
     private static final long READ_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long WRITE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Limits the checks of a client to 100 a second. */
     private static final long NANOS_PER_REGISTRATION = TimeUnit.MILLISECONDS.toNanos(10);
@@ -146,6 +147,9 @@ final class RemoteRegistration implements Registration {
 
     private void checkLater() {
         long pause = Math.max(mayRead ? READ_PAUSE_NANOS : WRITE_PAUSE_NANOS, all.size() * NANOS_PER_REGISTRATION);
+        if (isPresent && keeper.restsWithEntries()) {
+            pause = Math.max(pause, REST_PAUSE_NANOS);
+        }
         healing.schedule(this::check, triedIn == keeper.session() ? pause : 0);
     }
 

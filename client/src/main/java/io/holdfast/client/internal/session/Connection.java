@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Close;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Request;
@@ -39,7 +40,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
         void results(Connection connection, Results results);
 
-        void keepAliveAnswered(Connection connection, long nonce);
+        void keepAliveAnswered(Connection connection, KeepAliveAnswer answer);
 
         void notice(Connection connection, Notice notice);
 
@@ -165,9 +166,9 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         sendMessage(ClientFrame.newBuilder().setRequests(requests).build());
     }
 
-    void sendKeepAlive(long nonce) {
+    void sendKeepAlive(long nonce, boolean isIdle) {
         sendMessage(ClientFrame.newBuilder()
-                .setKeepAlive(KeepAlive.newBuilder().setNonce(nonce))
+                .setKeepAlive(KeepAlive.newBuilder().setNonce(nonce).setIdle(isIdle))
                 .build());
     }
 
@@ -199,8 +200,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         switch (frame.getFrameCase()) {
             case NOTICE -> events.notice(this, frame.getNotice());
             case RESULTS -> events.results(this, frame.getResults());
-            case KEEP_ALIVE ->
-                events.keepAliveAnswered(this, frame.getKeepAlive().getNonce());
+            case KEEP_ALIVE -> events.keepAliveAnswered(this, frame.getKeepAlive());
             case WELCOME -> events.welcome(this, frame.getWelcome());
             case NOT_LEADER -> events.notLeader(this, frame.getNotLeader());
             case SESSION_ENDED ->

@@ -66,6 +66,10 @@ final class InFlight {
         }
     }
 
+    boolean isEmpty() {
+        return commands.isEmpty() && queries.isEmpty();
+    }
+
     /** Returns the number of requests that occupy the window. */
     int count() {
         return count.get();

@@ -18,7 +18,7 @@ final class KeepAliveConnection extends NodeStream<SessionKeepAlive, KeepAliveAn
         /** Handles the readiness of the transport to send. */
         void ready(KeepAliveConnection stream);
 
-        void answered(KeepAliveConnection stream, long nonce);
+        void answered(KeepAliveConnection stream, KeepAliveAnswer answer);
 
         /** Handles the end of the stream, unless {@link #abandon} has ended it. */
         void broken(KeepAliveConnection stream, Status status);
@@ -79,7 +79,7 @@ final class KeepAliveConnection extends NodeStream<SessionKeepAlive, KeepAliveAn
     protected void messageReceived(KeepAliveAnswer answer) {
         proven = true;
         unansweredSince = NONE;
-        events.answered(this, answer.getNonce());
+        events.answered(this, answer);
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.holdfast.client.internal.session;
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.Route;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.Welcome;
@@ -15,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the keep-alives of a session to the leader. It uses a separate connection, because keep-alives would wait
  * behind the data on the connection of the session. It also sends them over the connection of the session while the
- * separate one does not answer, and to test that connection when it is idle. An idle client uses both in turn.
+ * separate one does not answer, and to test that connection when it is idle. A client without calls uses both in
+ * turn. A session that rests has no separate connection.
  *
  * <p>This class belongs to the session thread and is not thread-safe.
  */
@@ -36,6 +38,9 @@ final class KeepAliveSender {
 
     /** True if the last keep-alive has not used the separate connection, although that works. */
     private boolean skippedOwn;
+
+    /** True if the separate connection is closed until the session needs it. */
+    private boolean isDormant;
 
     private long lastSent;
     private @Nullable Connection leader;
@@ -86,9 +91,19 @@ final class KeepAliveSender {
 
     /** Stops the keep-alives after the connection of the session has ended. */
     void end(String why) {
+        leader = null;
+        closeOwn(why);
+    }
+
+    /** Closes the separate connection, because the session rests. */
+    void rest() {
+        isDormant = true;
+        closeOwn("The session rests");
+    }
+
+    private void closeOwn(String why) {
         KeepAliveConnection left = stream;
         stream = null;
-        leader = null;
         if (left != null) {
             left.abandon(why);
         }
@@ -101,6 +116,9 @@ final class KeepAliveSender {
      *     answered
      */
     void tick(long now, long resumedAt) {
+        if (isDormant) {
+            open();
+        }
         KeepAliveConnection current = stream;
         if (current != null && now - resumedAt > timers.silence() && current.isSilent(now, timers.silence())) {
             current.abandon("It does not answer");
@@ -130,6 +148,9 @@ final class KeepAliveSender {
             return;
         }
         long nonce = lease.sending(lastSent);
+        if (to.session().awaitsResults() || keeper.isObserved()) {
+            to.session().use();
+        }
         KeepAliveConnection own = stream;
         boolean isIdle = hasNotices && lastSent - to.progress().lastBytesAt() >= timers.interval();
         boolean ownWorks = own != null && own.isProven() && !own.isSilent(lastSent, timers.interval() / 2);
@@ -148,6 +169,11 @@ final class KeepAliveSender {
         SessionKey key = to == null ? null : to.session().key();
         if (to == null || key == null || stream != null || !known || keeper.isClosing()) {
             return;
+        }
+        Lease lease = to.session().lease();
+        isDormant = lease != null && !lease.isActive() && !to.session().awaitsResults();
+        if (isDormant) {
+            return; // a short call between two rests is not worth a connection
         }
         try {
             Route route = triesRelay ? keeper.routes().toLeader() : to.route();
@@ -216,9 +242,9 @@ final class KeepAliveSender {
         }
 
         @Override
-        public void answered(KeepAliveConnection by, long nonce) {
+        public void answered(KeepAliveConnection by, KeepAliveAnswer answer) {
             of.answeredElsewhere();
-            answers.keepAliveAnswered(of, nonce);
+            answers.keepAliveAnswered(of, answer);
         }
 
         @Override

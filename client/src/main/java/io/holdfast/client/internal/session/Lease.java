@@ -10,10 +10,18 @@ import java.util.Deque;
  * <p>The lease begins with the time at which the last answered keep-alive was <em>sent</em>. The leader has received it
  * later, so the leader's lease ends later than the client's. A lease that is lost stays lost: a late answer does not
  * restore it, because the application may already know of the loss.
+ *
+ * <p>The leader may grant an idle session a <em>rest</em>. The lease then begins at the end of the rest, on both sides.
+ * A request ends the rest: here before it is sent, and so earlier than on the leader.
  */
 final class Lease {
     /** Maximum number of unanswered keep-alives that are stored. An answer to an older one would come too late. */
     private static final int REMEMBERED = 64;
+
+    private static final long NO_NONCE = Long.MAX_VALUE;
+
+    /** Answers without a rest after which the session counts as active. A single call causes fewer. */
+    private static final int ACTIVE_ANSWERS = 4;
 
     private final Deque<Sent> unanswered = new ArrayDeque<>();
     private volatile long ttlNanos;
@@ -22,6 +30,16 @@ final class Lease {
     private volatile boolean lost;
     private volatile long lateAnswers;
     private long lastNonce;
+    private Sent lastAnswered;
+
+    /** True if the session was used since the last keep-alive. It has no rest then, and accepts none. */
+    private volatile boolean used = true;
+
+    /** First keep-alive whose answer may begin a rest. */
+    private long idleFrom = NO_NONCE;
+
+    private volatile long restEnd;
+    private long answersSinceRest = ACTIVE_ANSWERS;
 
     private record Sent(long nonce, long at) {}
 
@@ -34,6 +52,8 @@ final class Lease {
         this.ttlNanos = ttlNanos;
         this.graceNanos = Math.min(graceNanos, ttlNanos);
         this.validFrom = openedAt;
+        this.restEnd = openedAt;
+        this.lastAnswered = new Sent(0, openedAt);
     }
 
     /** Applies the current values of the cluster. A shorter time to live is effective immediately. */
@@ -53,6 +73,10 @@ final class Lease {
         }
         long nonce = ++lastNonce;
         unanswered.addLast(new Sent(nonce, now));
+        if (!used) {
+            idleFrom = Math.min(idleFrom, nonce);
+        }
+        used = false;
         return nonce;
     }
 
@@ -67,10 +91,60 @@ final class Lease {
         }
         while (!unanswered.isEmpty() && unanswered.getFirst().nonce() <= nonce) {
             Sent sent = unanswered.removeFirst();
-            if (sent.nonce() == nonce && sent.at() - validFrom > 0) {
-                validFrom = sent.at();
+            if (sent.nonce() == nonce) {
+                lastAnswered = sent;
+                answersSinceRest++;
+                if (sent.at() - validFrom > 0) {
+                    validFrom = sent.at();
+                }
             }
         }
+    }
+
+    /** Returns whether the session was not used since the keep-alive before this one. */
+    synchronized boolean isIdleAt(long nonce) {
+        return nonce >= idleFrom;
+    }
+
+    /** Begins the rest that the last answer has granted, unless the session was used since its keep-alive. */
+    synchronized void beginRest(long nonce, long nanos) {
+        if (nanos > 0 && isIdleAt(nonce) && nonce == lastAnswered.nonce()) {
+            restEnd = lastAnswered.at() + nanos;
+            validFrom = restEnd;
+            answersSinceRest = 0;
+        }
+    }
+
+    /** Ends the rest, and declines those that are on their way. Returns whether one was in progress. */
+    synchronized boolean endRest(long now) {
+        idleFrom = NO_NONCE;
+        boolean rests = restEnd - now > 0;
+        if (rests) {
+            restEnd = now;
+            validFrom = now;
+        }
+        return rests;
+    }
+
+    /** Ends the rest like {@link #endRest}, and lets the next keep-alive request none. */
+    synchronized boolean use(long now) {
+        boolean rested = endRest(now);
+        used = true; // last, because other threads skip this method when they see it
+        return rested;
+    }
+
+    boolean isUsed() {
+        return used;
+    }
+
+    /** Returns the end of the current or last rest, or the time of the opening. */
+    long restEnd() {
+        return restEnd;
+    }
+
+    /** Returns whether the session has had no rest recently. */
+    synchronized boolean isActive() {
+        return answersSinceRest >= ACTIVE_ANSWERS;
     }
 
     /** Returns whether the last keep-alive has no answer yet. */

@@ -248,13 +248,15 @@ final class Sender {
     private void sendOver(Connection connection) {
         long nonce = keepAliveDue.getAndSet(0);
         if (nonce != 0) {
-            connection.sendKeepAlive(nonce);
+            Lease lease = session.lease();
+            connection.sendKeepAlive(nonce, lease != null && lease.isIdleAt(nonce));
         }
         while (connection.isReady()) {
             Requests frame = nextFrame();
             if (frame.getRequestsCount() == 0) {
                 break;
             }
+            session.use(); // its requests are in flight now, so a keep-alive sees either them or this use
             connection.send(frame);
         }
         if (closeDue.getAndSet(false)) {

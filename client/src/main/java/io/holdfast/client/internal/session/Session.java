@@ -8,6 +8,7 @@ import io.holdfast.client.internal.transport.Observers;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Cancel;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.Results;
@@ -44,6 +45,7 @@ public final class Session {
     private volatile @Nullable SessionKey key;
     private volatile @Nullable Lease lease;
     private volatile @Nullable Supplier<RuntimeException> refusal;
+    private volatile Runnable afterRest = () -> {};
 
     /** Creates the first session of a client. */
     Session(LongSupplier nanoTime, int maxQueued, Observers observers) {
@@ -166,12 +168,30 @@ public final class Session {
     }
 
     /** Extends the lease after the leader has answered a keep-alive, and sends guarded commands that were held back. */
-    void keepAliveAnswered(long nonce) {
+    void keepAliveAnswered(KeepAliveAnswer answer) {
         Lease current = lease;
         if (current != null) {
-            current.answered(nonce, nanoTime.getAsLong());
+            current.answered(answer.getNonce(), nanoTime.getAsLong());
+            current.beginRest(answer.getNonce(), TimeUnit.MILLISECONDS.toNanos(answer.getRestMillis()));
             flush();
         }
+    }
+
+    /** Notes that something depends on frequent keep-alives now. This ends a rest. */
+    void use() {
+        Lease current = lease;
+        if (current != null && !current.isUsed() && current.use(nanoTime.getAsLong())) {
+            afterRest.run();
+        }
+    }
+
+    /** Sets the action for a rest that a use ends early. It must not block. */
+    void afterRest(Runnable action) {
+        afterRest = action;
+    }
+
+    boolean awaitsResults() {
+        return !inFlight.isEmpty();
     }
 
     /** Sends requests that were held back, and urgent acknowledgements. */

@@ -3,6 +3,7 @@ package io.holdfast.client.internal.session;
 
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Results;
@@ -31,8 +32,8 @@ final class SessionEvents implements Connection.Events {
     }
 
     @Override
-    public void keepAliveAnswered(Connection from, long nonce) {
-        from.session().keepAliveAnswered(nonce);
+    public void keepAliveAnswered(Connection from, KeepAliveAnswer answer) {
+        from.session().keepAliveAnswered(answer);
         keeper.keepAliveAnswered();
     }
 

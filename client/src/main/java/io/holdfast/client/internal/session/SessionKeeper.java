@@ -50,6 +50,7 @@ public final class SessionKeeper implements AutoCloseable {
     private final Set<Long> keptTags = ConcurrentHashMap.newKeySet();
     private volatile Session session;
     private volatile boolean closing;
+    private volatile boolean restsWithEntries;
     private volatile ClusterRoutes routes;
 
     // The following fields are used only by the session thread.
@@ -73,6 +74,7 @@ public final class SessionKeeper implements AutoCloseable {
 
     /** Begins to connect. Does not block. */
     public void startLazily() {
+        notifier.whenObserved(() -> session.use());
         thread.post(search::seek);
         thread.post(monitor::start);
         later(this::warnWithoutSession, FIRST_WARNING_NANOS);
@@ -114,18 +116,30 @@ public final class SessionKeeper implements AutoCloseable {
         return session;
     }
 
+    /** Returns the current state. This ends a rest, so that a program which polls it notices a failure in time. */
     public SessionState state() {
+        session.use();
         return closing ? SessionState.CLOSED : session.state();
     }
 
-    /** Adds a listener for later changes of the state, for the life of the client. */
+    /** Adds a listener for later changes of the state, for the life of the client. The session may still rest. */
     public void addListener(SessionStateListener listener) {
-        notifier.add(listener);
+        notifier.addPassive(listener);
+    }
+
+    /** Returns whether the program has a listener for the state. */
+    boolean isObserved() {
+        return notifier.isObserved();
     }
 
     /** Returns whether the credentials are a constant token, which never becomes valid again after a refusal. */
     public boolean hasFixedToken() {
         return hasFixedToken;
+    }
+
+    /** Returns whether the leader lets a session with bound entries rest. */
+    public boolean restsWithEntries() {
+        return restsWithEntries;
     }
 
     public boolean isClosing() {
@@ -244,10 +258,12 @@ public final class SessionKeeper implements AutoCloseable {
             lose("the client reconnected after the time to live had expired.");
             return;
         }
+        restsWithEntries = welcome.getRestsWithEntries();
         cluster.welcomed(welcome.getCluster());
         search.welcome(welcome);
         routes = search.routes();
         opened.welcomed(welcome, from.helloAt());
+        opened.afterRest(() -> thread.post(monitor::restEnded));
         monitor.resumed();
         LOG.debug("session connected session={} address={} node={}", opened.id(), from.address(), welcome.getNode());
         from.welcomed(welcome.getLastSequence());
@@ -321,7 +337,12 @@ public final class SessionKeeper implements AutoCloseable {
 
     /** Stops the keep-alives of a connection that was abandoned. */
     void stopKeepAlives(String why) {
+        Lease lease = session.lease();
+        if (lease != null) {
+            lease.endRest(now());
+        }
         keepAlives.end(why);
+        monitor.restEnded();
     }
 
     /** Handles the replacement of the client's cluster by another one. The session was lost with its cluster. */

@@ -2,14 +2,16 @@
 package io.holdfast.client.internal.session;
 
 import io.holdfast.client.internal.concurrent.Timeouts;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks the session periodically. It reports the connection state, leaves a node that does not answer, and replaces a
- * session that has expired.
+ * session that has expired. No check runs while the session rests.
  *
  * <p>This class belongs to the session thread and is not thread-safe.
  */
@@ -23,6 +25,9 @@ final class SessionMonitor {
     private final SessionStateNotifier notifier;
     private long lastCheck;
     private long resumedAt;
+
+    /** The next check, if it waits for the end of a rest. */
+    private @Nullable Future<?> afterRest;
 
     SessionMonitor(
             SessionKeeper keeper,
@@ -48,7 +53,35 @@ final class SessionMonitor {
         resumedAt = now();
     }
 
+    /** Resumes the periodic checks after a rest that has ended early. */
+    void restEnded() {
+        Future<?> late = afterRest;
+        if (late != null) {
+            afterRest = null;
+            late.cancel(false);
+            skipRest();
+            tickLater();
+        }
+    }
+
+    /** Keeps a rest from counting as a silence of the node, or as a suspension of this process. */
+    private void skipRest() {
+        Lease lease = keeper.session().lease();
+        if (lease != null) {
+            long end = Math.min(now(), lease.restEnd());
+            resumedAt = Math.max(resumedAt, end);
+            lastCheck = Math.max(lastCheck, end);
+        }
+    }
+
+    /** Returns the remaining time of the session's rest; not positive if it has none. */
+    private long restNanos() {
+        Lease lease = keeper.session().lease();
+        return lease == null ? 0 : lease.restEnd() - now();
+    }
+
     private void tick() {
+        afterRest = null;
         if (keeper.isClosing()) {
             return;
         }
@@ -65,7 +98,14 @@ final class SessionMonitor {
      */
     private void tickLater() {
         try {
-            keeper.later(this::tick, nanosUntilCheck());
+            long rest = restNanos();
+            if (rest > 0) {
+                keepAlives.rest();
+                search.endCheck();
+                afterRest = keeper.schedule(this::tick, rest);
+            } else {
+                keeper.later(this::tick, nanosUntilCheck());
+            }
         } catch (OutOfMemoryError e) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             tickLater();
@@ -87,6 +127,7 @@ final class SessionMonitor {
 
     /** Checks the session now. */
     void check() {
+        skipRest();
         long now = now();
         if (now - lastCheck > 2 * keepAlives.timers().interval()) {
             // This process was suspended. Messages that the node has sent meanwhile are still in the socket's buffer.
@@ -126,7 +167,7 @@ final class SessionMonitor {
                 && silenceNanos(connection, now) < keepAlives.timers().suspicious()) {
             LOG.info("connection receives nothing, reconnecting address={}", connection.address());
             search.againFromHere("It receives nothing");
-        } else {
+        } else if (restNanos() <= 0) {
             keepAlives.tick(now, resumedAt);
             if (silenceNanos(connection, now) >= keepAlives.timers().suspicious()) {
                 search.checkSuccessor();

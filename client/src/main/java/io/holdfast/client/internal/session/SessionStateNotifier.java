@@ -23,6 +23,7 @@ public final class SessionStateNotifier {
 
     private final Callbacks callbacks;
     private final List<Recipient> recipients = new CopyOnWriteArrayList<>();
+    private volatile Runnable whenObserved = () -> {};
     private SessionState last = SessionState.LOST;
 
     private record Change(SessionState now, SessionState before) {}
@@ -32,7 +33,23 @@ public final class SessionStateNotifier {
     }
 
     public void add(SessionStateListener listener) {
-        recipients.add(new Recipient(listener));
+        recipients.add(new Recipient(listener, false));
+        whenObserved.run();
+    }
+
+    /** Adds a listener that needs no timely report of a suspension. */
+    void addPassive(SessionStateListener listener) {
+        recipients.add(new Recipient(listener, true));
+    }
+
+    /** Returns whether any listener is not passive. */
+    boolean isObserved() {
+        return !recipients.isEmpty() && recipients.stream().anyMatch(each -> !each.isPassive);
+    }
+
+    /** Sets the action that follows each {@link #add}. */
+    void whenObserved(Runnable action) {
+        whenObserved = action;
     }
 
     public void remove(SessionStateListener listener) {
@@ -60,10 +77,12 @@ public final class SessionStateNotifier {
 
     private final class Recipient {
         final SessionStateListener listener;
+        final boolean isPassive;
         private final Queue<Change> changes = new LinkedBlockingQueue<>(MOST_CHANGES);
         private final SerialTask task = new SerialTask(callbacks::callListener, this::deliver);
 
-        Recipient(SessionStateListener listener) {
+        Recipient(SessionStateListener listener, boolean isPassive) {
+            this.isPassive = isPassive;
             this.listener = listener;
         }
 

@@ -6,6 +6,7 @@ import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Results;
@@ -138,7 +139,7 @@ final class SuccessorCheck {
         }
 
         @Override
-        public void keepAliveAnswered(Connection from, long nonce) {}
+        public void keepAliveAnswered(Connection from, KeepAliveAnswer answer) {}
 
         @Override
         public void notice(Connection from, Notice notice) {}

@@ -20,6 +20,43 @@ class LeaseTest {
         assertThat(lease.state(1_100)).isEqualTo(LOST);
     }
 
+    private long idleKeepAlive(long at) {
+        assertThat(lease.isIdleAt(lease.sending(at - 1))).isFalse();
+        return lease.sending(at);
+    }
+
+    private void answerWithRest(long nonce, long at) {
+        lease.answered(nonce, at);
+        lease.beginRest(nonce, 30);
+    }
+
+    @Test
+    void rest_postponesTheLease_fromTheSending() {
+        answerWithRest(idleKeepAlive(1_010), 1_015);
+        lease.use(1_050);
+        assertThat(lease.state(1_059)).isEqualTo(CONNECTED);
+        assertThat(lease.state(1_060)).isEqualTo(SUSPENDED);
+        assertThat(lease.state(1_139)).isEqualTo(SUSPENDED);
+        assertThat(lease.state(1_140)).isEqualTo(LOST);
+    }
+
+    @Test
+    void useDuringARest_beginsTheLease() {
+        answerWithRest(idleKeepAlive(1_010), 1_015);
+        lease.use(1_020);
+        assertThat(lease.state(1_039)).isEqualTo(CONNECTED);
+        assertThat(lease.state(1_040)).isEqualTo(SUSPENDED);
+    }
+
+    @Test
+    void restThatCrossesARequest_isDeclined() {
+        long crossed = idleKeepAlive(1_010);
+        lease.use(1_011);
+        idleKeepAlive(1_014);
+        answerWithRest(crossed, 1_015);
+        assertThat(lease.state(1_030)).isEqualTo(SUSPENDED);
+    }
+
     @Test
     void answer_countsFromTheSending() {
         long nonce = lease.sending(1_010);

@@ -21,6 +21,11 @@ final class SessionLease {
 
     private static final long PROPOSE_AGAIN_NANOS = 1_000_000_000;
 
+    /** Bounds of a rest. A shorter one saves little, and a longer one would approach the idle timeouts of proxies. */
+    private static final long LEAST_REST_NANOS = 1_000_000_000;
+
+    private static final long MOST_REST_NANOS = 5_000_000_000L;
+
     private final ByteString secret;
     private final long user;
     private final SessionMode mode;
@@ -33,6 +38,9 @@ final class SessionLease {
     /** Number of connections that have proved the session's secret, and wait for the log to resume the session. */
     private int claims;
 
+    /** End of the last rest. Neither the TTL nor the grace period begins before it. */
+    private long restEnd;
+
     private long disconnectedAt;
     private boolean expired;
     private long proposedAt;
@@ -44,6 +52,7 @@ final class SessionLease {
         this.ttlNanos = row.getTtl();
         this.renewedAt = now;
         this.disconnectedAt = now;
+        this.restEnd = now;
     }
 
     long user() {
@@ -68,6 +77,29 @@ final class SessionLease {
 
     synchronized void confirm() {
         confirmed = true;
+    }
+
+    synchronized long beginRest(long graceNanos, long now) {
+        // The next leader has no record of the rest. Its full TTL must cover the rest and the client's grace period.
+        long nanos = Math.min(MOST_REST_NANOS, Math.min(ttlNanos / 3, ttlNanos - graceNanos));
+        if (nanos < LEAST_REST_NANOS || !mayAnswer()) {
+            return 0;
+        }
+        restEnd = now + nanos;
+        return nanos;
+    }
+
+    /** Returns whether a rest was in progress. */
+    synchronized boolean endRest(long now) {
+        boolean rests = restEnd - now > 0;
+        if (rests) {
+            restEnd = now;
+        }
+        return rests;
+    }
+
+    private long nanosSince(long event, long now) {
+        return Math.min(now - event, now - restEnd);
     }
 
     synchronized boolean claim(long now) {
@@ -113,8 +145,8 @@ final class SessionLease {
         if (mode == SessionMode.SHARED_CALLS) {
             return Long.MAX_VALUE; // each of its holds and waits has its own time
         }
-        long left = ttlNanos + DRIFT_NANOS - (now - renewedAt);
-        return inGrace && claims == 0 ? Math.min(left, graceNanos - (now - disconnectedAt)) : left;
+        long left = ttlNanos + DRIFT_NANOS - nanosSince(renewedAt, now);
+        return inGrace && claims == 0 ? Math.min(left, graceNanos - nanosSince(disconnectedAt, now)) : left;
     }
 
     /** Returns whether the end of the session must be proposed now, and notes that it is. */

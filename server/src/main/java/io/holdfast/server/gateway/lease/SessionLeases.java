@@ -132,6 +132,20 @@ public final class SessionLeases {
         return lease != null && lease.mayAnswer();
     }
 
+    /** Postpones the TTL and the grace period of an idle session. Returns the nanoseconds of that rest; 0 for none. */
+    public long beginRest(SessionId session, long now) {
+        SessionLease lease = leases.get(session);
+        return lease == null ? 0 : lease.beginRest(graceNanos, now);
+    }
+
+    /** Ends the rest of a session, if it has one, because a request may give it a hold. */
+    public void endRest(SessionId session, long now) {
+        SessionLease lease = leases.get(session);
+        if (lease != null && lease.endRest(now)) {
+            mustScan = true;
+        }
+    }
+
     public void remove(SessionId session) {
         leases.remove(session);
     }

@@ -116,10 +116,10 @@ final class FrameQueue {
     /**
      * Sends the answer to a keep-alive before the frames that wait. It replaces an earlier answer that is not sent yet.
      */
-    synchronized void answerKeepAlive(long nonce) {
+    synchronized void answerKeepAlive(long nonce, int restMillis) {
         if (!closed) {
             keepAlive = ServerFrame.newBuilder()
-                    .setKeepAlive(KeepAliveAnswer.newBuilder().setNonce(nonce))
+                    .setKeepAlive(KeepAliveAnswer.newBuilder().setNonce(nonce).setRestMillis(restMillis))
                     .build();
             drain();
         }

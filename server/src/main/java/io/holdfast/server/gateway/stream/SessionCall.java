@@ -8,6 +8,7 @@ import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the frames of one client. The client sends Hello first, the gateway attaches its {@link SessionStream} to a
@@ -24,6 +25,12 @@ final class SessionCall implements StreamObserver<ClientFrame>, KeepAliveReceive
     private boolean greeted;
     /** True if the client has sent requests, so that it has received Welcome. */
     private boolean confirmed;
+
+    /** Set from an idle keep-alive until the next request. */
+    private volatile @Nullable StreamRest rest;
+
+    /** True while a check for a rest waits in the batcher. A stream has at most one. */
+    private volatile boolean isChecking;
 
     SessionCall(StreamContext context, SessionStream stream) {
         this.context = context;
@@ -75,18 +82,47 @@ final class SessionCall implements StreamObserver<ClientFrame>, KeepAliveReceive
         if (term == null) {
             stream.notLeader(context.directory.hint());
         } else if (frame.hasRequests()) {
-            if (!confirmed) {
+            if (!confirmed || rest != null) { // an earlier stream may also have begun a rest
+                endRest(term, attached);
                 confirmed = true;
                 term.leases().confirm(attached);
             }
             frame.getRequests().getRequestsList().forEach(stream.window::add);
             stream.window.pump();
         } else if (frame.hasKeepAlive()) {
+            StreamRest current = rest;
+            if (frame.getKeepAlive().getIdle()) {
+                requestRest(term, attached);
+            } else if (current != null) {
+                current.wanted(false);
+            }
             context.keepAlives.arrived(
                     term, attached, this, frame.getKeepAlive().getNonce());
         } else {
             stream.window.closeSession();
         }
+    }
+
+    private void requestRest(LeaderTerm term, SessionId attached) {
+        StreamRest current = rest;
+        if (current == null) {
+            current = new StreamRest(attached, term.leases());
+            rest = current;
+        }
+        current.wanted(true);
+        if (!isChecking && current.isCheckDue()) {
+            isChecking = true;
+            current.check(context.batcher, context.restsWithEntries, () -> isChecking = false);
+        }
+    }
+
+    private void endRest(LeaderTerm term, SessionId attached) {
+        StreamRest ended = rest;
+        rest = null;
+        if (ended != null) {
+            ended.wanted(false);
+        }
+        term.leases().endRest(attached, System.nanoTime());
     }
 
     @Override
@@ -116,6 +152,7 @@ final class SessionCall implements StreamObserver<ClientFrame>, KeepAliveReceive
 
     @Override
     public void answer(long nonce) {
-        stream.answerKeepAlive(nonce);
+        StreamRest current = rest;
+        stream.answerKeepAlive(nonce, current == null || isClosed() ? 0 : current.grant());
     }
 }

@@ -350,6 +350,7 @@ final class SessionHandshake {
                 .setClusterVersion(leadership.version())
                 .setCluster(directory.cluster())
                 .setRelays(true)
+                .setRestsWithEntries(config.sessions().restWithEntries())
                 .setSendsNotices(streams.notices().contains(stream))
                 .build();
     }

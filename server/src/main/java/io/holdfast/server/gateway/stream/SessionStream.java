@@ -206,8 +206,8 @@ final class SessionStream implements UnopenedStreams.Stream {
         window.pump();
     }
 
-    void answerKeepAlive(long nonce) {
-        runContained(() -> queue.answerKeepAlive(nonce));
+    void answerKeepAlive(long nonce, int restMillis) {
+        runContained(() -> queue.answerKeepAlive(nonce, restMillis));
     }
 
     // ---- end of the stream

@@ -6,6 +6,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.admission.Admission;
 import io.holdfast.server.gateway.admission.GatewaySecurity;
 import io.holdfast.server.gateway.admission.Permissions;
+import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.LeaderLog;
 import io.holdfast.server.gateway.log.Leadership;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import java.util.Optional;
 /** Creates the parts that serve the streams of a node, and connects them. */
 final class StreamContext {
     final Leadership leadership;
+    final Batcher batcher;
+    final boolean restsWithEntries;
     final ClusterDirectory directory;
     final UnopenedStreams unopened;
     final OpenCursors cursors;
@@ -33,6 +36,8 @@ final class StreamContext {
             GatewayMetrics metrics) {
         NodeConfig.Counts counts = config.limits().counts();
         this.leadership = log.leadership();
+        this.batcher = log.batcher();
+        this.restsWithEntries = config.sessions().restWithEntries();
         this.directory = directory;
         this.unopened = new UnopenedStreams(counts.unopenedConnections(), metrics.limits());
         this.cursors = new OpenCursors(config.self().name());

@@ -52,6 +52,42 @@ class SessionLeasesTest {
     }
 
     @Test
+    void rest_postponesTheTimeToLive_andTheGracePeriod() {
+        attach(A, 0);
+        attach(B, 0);
+        assertThat(leases.beginRest(A, at(0))).isEqualTo(nanos(TTL) / 3);
+        leases.beginRest(B, at(0));
+        leases.detach(B, at(1));
+
+        assertThat(leases.beginRest(B, at(2))).isZero();
+        assertThat(expiredAt(TTL / 3 + GRACE)).isEmpty();
+        assertThat(expiredAt(TTL / 3 + GRACE + 1)).containsExactly(B);
+        leases.remove(B);
+        assertThat(expiredAt(TTL / 3 + TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(TTL / 3 + TTL + DRIFT + 1)).containsExactly(A);
+    }
+
+    @Test
+    void restThatARequestEnds_countsUntilThatRequest() {
+        attach(A, 0);
+        leases.beginRest(A, at(0));
+        assertThat(expiredAt(1)).isEmpty();
+
+        leases.endRest(A, at(500));
+
+        assertThat(expiredAt(500 + TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(500 + TTL + DRIFT + 1)).containsExactly(A);
+    }
+
+    @Test
+    void rest_andGracePeriod_fitIntoTheTimeToLiveOfTheNextLeader() {
+        SessionLeases patient = new SessionLeases(nanos(TTL - 1_500));
+        patient.attach(A, ROW, at(0));
+
+        assertThat(patient.beginRest(A, at(0))).isEqualTo(nanos(1_500));
+    }
+
+    @Test
     void keepAlive_countsFromItsArrival() {
         attach(A, 0);
 

@@ -70,8 +70,8 @@ class SlowReadersTest {
         client.ready = false;
         int before = client.frames.size();
         answer(stream, 5);
-        stream.answerKeepAlive(7);
-        stream.answerKeepAlive(8);
+        stream.answerKeepAlive(7, 0);
+        stream.answerKeepAlive(8, 0);
         assertThat(client.frames).hasSize(before);
         assertThat(unsent()).isBetween(5L * MIB, 5L * MIB + 1_000);
 

@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Sessions that rest, with a real node. A rest lasts 5 s, and the grace period 2 s."""
+
+import time
+
+from commands import acquire, add, counter, number, opened, release
+from nodes import until
+
+from holdfast._core import pb
+from holdfast._core.heartbeat import Heartbeat
+from holdfast._core.session import SessionState
+
+
+def has_begun_a_rest(link):
+    heartbeat = link.keeper._heartbeat
+    return heartbeat and heartbeat.rest_end > time.monotonic() + 4
+
+
+def test_only_a_session_on_which_nothing_depends_rests(connect, endpoints, name):
+    holder, waiter, bound, listening, polled, idle = (connect(endpoints) for _ in range(6))
+    lock, entries = opened(holder, name, lock={}), opened(bound, name + "/dict", dict={})
+    holder.call(acquire(lock))
+    waiter.submit(acquire(lock), waits=True)
+    entry = {"key": {"text": "key"}, "value": {"text": "value"}}
+    bound.call(pb.Command(dict={"object": entries, "put_if_absent": entry, "binding": {"tag": 1}}))
+    listening.add_listener(lambda state: None)
+    for each in listening, polled, idle:
+        each.connect()
+
+    until(lambda: polled.state and has_begun_a_rest(idle))
+    heartbeat = idle.keeper._heartbeat
+    until(lambda: polled.state and time.monotonic() > heartbeat._sent_at + 2.5)
+    assert idle.session.state is SessionState.CONNECTED
+    assert heartbeat.stream is None
+    assert idle.keeper._real < heartbeat._sent_at + 2, "the session thread has woken up"
+    for each in holder, waiter, bound, listening, polled:
+        assert each.session._valid_from <= time.monotonic()
+
+    holder.call(release(lock))
+    until(lambda: has_begun_a_rest(holder))
+
+
+def test_lock_after_a_rest_has_the_lease_of_any_other(link, name, monkeypatch):
+    lock = opened(link, name, lock={})
+    until(lambda: has_begun_a_rest(link))
+    monkeypatch.setattr(Heartbeat, "answered", lambda *_: None)
+    before = time.monotonic()
+    link.call(acquire(lock))
+    assert before <= link.session._valid_from <= time.monotonic()
+
+
+def test_session_survives_a_silent_connection_during_a_rest(link, name):
+    value, session = counter(link, name), link.session
+    until(lambda: has_begun_a_rest(link))
+    link.keeper._stream.send = lambda *_: None
+    assert number(link.call(add(value))) == 1
+    assert link.session is session
