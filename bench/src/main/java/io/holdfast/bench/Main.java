@@ -2,6 +2,7 @@
 package io.holdfast.bench;
 
 import io.holdfast.bench.compare.CompareCommand;
+import io.holdfast.bench.compare.CostCommand;
 import io.holdfast.bench.compare.IdleCommand;
 import io.holdfast.bench.compare.RestartsCommand;
 import io.holdfast.bench.entries.EntriesCommand;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         subcommands = {
             CompareCommand.class,
+            CostCommand.class,
             IdleCommand.class,
             RestartsCommand.class,
             GrowthCommand.class,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.compare;
 
+import io.holdfast.bench.driver.Operation;
 import io.holdfast.bench.driver.Window;
 import io.holdfast.chaos.cluster.Children;
 import java.io.IOException;
@@ -25,12 +26,37 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
 
     private static final int COLD_WINDOWS = 4;
     private static final int WARM_WINDOWS = 3;
+    private static final int FILLED_AT_ONCE = 100_000;
     private static final int COMMANDS = 5;
     private static final long COMMAND_MINUTES = 10;
 
+    /** Starts the cluster, leaves it idle, and then runs puts and locks of four callers. Either time may be 0. */
+    void prepare(long idle, long busy) throws IOException, InterruptedException {
+        cluster.start();
+        Thread.sleep(idle);
+        if (busy > 0) {
+            cluster.run(new Load(Operation.PUT, 4, 0), busy / 2);
+            cluster.run(new Load(Operation.LOCK, 4, 0), busy / 2);
+        }
+    }
+
+    /** Measures the second half of a time with asynchronous puts to random keys. */
+    void async(int keys, boolean isFilled, long millis) throws IOException, InterruptedException {
+        for (int from = 0; isFilled && from < keys; from += FILLED_AT_ONCE) {
+            cluster.client().request("fill " + from + " " + Math.min(keys, from + FILLED_AT_ONCE));
+        }
+        String name = "asynchronous puts to " + keys + (isFilled ? " existing keys" : " keys");
+        String request = "async " + keys + " " + millis / 2;
+        cluster.client().request(request);
+        Map<String, Long> profiled = startProfile();
+        figures.add(
+                name, cluster.product, measure(request, List.of(name)).get(0).window());
+        stopProfile(profiled, "warm", name);
+        addMemory(name);
+    }
+
     /** Measures one client at a low rate. */
     void steady(long from, long to) throws IOException, InterruptedException {
-        cluster.start();
         cluster.client().request("steady " + from + " " + STEADY_RATE);
         String load = STEADY_RATE * 3 / 2 + " calls a second";
         String name = load + ", " + period(from, to);
@@ -59,7 +85,6 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
         long step = cold / COLD_WINDOWS;
         int count = Math.toIntExact(Math.max(cold, warm) / step);
         int firstWarm = Math.max(COLD_WINDOWS, count - WARM_WINDOWS);
-        cluster.start();
         cluster.client().request(request + "0 0"); // only connects
         Map<String, Window> curve = new LinkedHashMap<>();
         Map<String, Long> profiled = Map.of();

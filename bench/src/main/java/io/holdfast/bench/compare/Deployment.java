@@ -24,6 +24,10 @@ final class Deployment implements AutoCloseable {
 
     final Product product;
     final Layout layout;
+
+    /** Further variables for the processes that start from now on. */
+    final Map<String, String> environment = new TreeMap<>();
+
     private final Map<Integer, Process> nodes = new TreeMap<>();
     private @Nullable DriverProcess client;
 
@@ -39,7 +43,7 @@ final class Deployment implements AutoCloseable {
                 File log = layout.folder().resolve("node-" + node + ".log").toFile();
                 nodes.put(
                         node,
-                        Children.start(product.node(layout, node)
+                        Children.start(withEnvironment(product.node(layout, node))
                                 .directory(layout.folder().toFile())
                                 .redirectErrorStream(true)
                                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log))));
@@ -48,6 +52,11 @@ final class Deployment implements AutoCloseable {
         for (int node : nodes.keySet()) {
             await(each -> each == node && product.isReady(layout, node));
         }
+    }
+
+    private ProcessBuilder withEnvironment(ProcessBuilder process) {
+        process.environment().putAll(environment);
+        return process;
     }
 
     int leader() throws IOException, InterruptedException {
@@ -88,7 +97,7 @@ final class Deployment implements AutoCloseable {
     DriverProcess client() {
         if (client == null) {
             product.prepare(layout);
-            client = new DriverProcess(product, layout);
+            client = new DriverProcess(withEnvironment(product.driver(layout)), layout);
         }
         return client;
     }

@@ -19,10 +19,13 @@ final class DriverProcess implements AutoCloseable {
     private final Path log;
 
     DriverProcess(Product product, Layout at) {
+        this(product.driver(at), at);
+    }
+
+    DriverProcess(ProcessBuilder driver, Layout at) {
         log = at.folder().resolve("client.log");
-        process = Children.start(product.driver(at)
-                .directory(at.folder().toFile())
-                .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
+        process = Children.start(
+                driver.directory(at.folder().toFile()).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
     }
 
     /** Sends a request, and waits for its reply. */

@@ -89,6 +89,12 @@ public final class HoldfastDriver implements Driver {
     }
 
     @Override
+    public Driver.AsyncPut asyncPut(String name) {
+        SharedDict<String, byte[]> dict = client.dict(name, String.class, byte[].class);
+        return (key, value) -> dict.putAsync("key-" + key, value);
+    }
+
+    @Override
     public Consumer<byte[]> writer(String name) {
         SharedDict<String, byte[]> dict = client.dict(name, String.class, byte[].class);
         dict.put("key", VALUE);

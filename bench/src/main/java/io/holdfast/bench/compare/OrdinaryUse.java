@@ -22,6 +22,7 @@ final class OrdinaryUse {
         NAMES,
         KEYS,
         QUEUE,
+        ASYNC,
         CLI;
 
         @Override
@@ -39,6 +40,7 @@ final class OrdinaryUse {
                 "names: many clients lock new names.",
                 "keys: they put to random keys.",
                 "queue: they share one queue.",
+                "async: one client keeps 1,000 puts of 64 bytes in flight.",
                 "cli: one call of the command line."
             })
     private Set<Kind> loads = EnumSet.allOf(Kind.class);
@@ -65,9 +67,25 @@ final class OrdinaryUse {
             description = "The duration of keys, if it is above --time. The last three windows give the warm rate.")
     private int curveSeconds = 180;
 
+    @Option(names = "--idle", paramLabel = "SECONDS", description = "The time from the start of a cluster to its load.")
+    private int idleSeconds;
+
+    @Option(names = "--preload", paramLabel = "SECONDS", description = "The duration of a full load that comes first.")
+    private int preloadSeconds;
+
+    @Option(names = "--keys", paramLabel = "N", description = "The number of keys of async.")
+    private int keys = Operation.RANDOM_KEYS;
+
+    @Option(names = "--fill", description = "Writes each key of async once before the measurement.")
+    private boolean isFilled;
+
     void check(CommandLine command) {
         if (!SUPPORTED.containsAll(systems)) {
             throw new ParameterException(command, "--systems is " + systems + "; use any of " + SUPPORTED + ".");
+        }
+        if (keys < 1 || keys > 1_000_000_000 || idleSeconds < 0 || preloadSeconds < 0 || preloadSeconds > 600) {
+            throw new ParameterException(
+                    command, "Use 1 to 1000000000 keys, an idle time from 0, and a preload of 0 to 600 s.");
         }
         if (clients < 1
                 || clients > 1_000
@@ -110,6 +128,9 @@ final class OrdinaryUse {
 
     private void run(Kind load, ColdRun run, Figures curve) throws IOException, InterruptedException {
         long millis = seconds * 1_000L;
+        if (load != Kind.CLI) {
+            run.prepare(idleSeconds * 1_000L, preloadSeconds * 1_000L);
+        }
         switch (load) {
             case STEADY -> run.steady(millis / 2, millis * 9 / 8);
             case NAMES -> run.apart("lock pairs on new names", new Load(Operation.KEYED, clients, 0), millis, 0);
@@ -117,6 +138,7 @@ final class OrdinaryUse {
                 run.apart("puts to random keys", new Load(Operation.RANDOM, clients, 0), millis, curveSeconds * 1_000L)
                         .forEach((period, window) -> curve.add(period, run.cluster().product, window));
             case QUEUE -> run.apart("pairs on one queue", new Load(Operation.QUEUE, clients, 0), millis, 0);
+            case ASYNC -> run.async(keys, isFilled, millis);
             case CLI -> run.commandLine();
         }
     }

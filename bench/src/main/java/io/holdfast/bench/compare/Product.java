@@ -90,6 +90,11 @@ enum Product {
         boolean isReady(Layout at, int node) {
             return HOLDFAST.isReady(at, node);
         }
+
+        @Override
+        boolean leads(Layout at, int node) {
+            return HOLDFAST.leads(at, node);
+        }
     },
 
     BASE(
@@ -221,7 +226,7 @@ enum Product {
         return this == HOLDFAST || this == TLS || this == AUTH || this == BEFORE || this == BASE;
     }
 
-    /** Returns whether a node is the leader. Always false unless the product {@link #hasFailover}. */
+    /** Returns whether a node is the leader. Always false if the comparison cannot find that out. */
     boolean leads(Layout at, int node) {
         return false;
     }

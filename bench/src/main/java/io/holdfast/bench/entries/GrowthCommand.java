@@ -44,6 +44,9 @@ public final class GrowthCommand implements Callable<Integer> {
             description = "The number of windows of each case. As many warm up first.")
     private int windows = 12;
 
+    @Option(names = "--used", paramLabel = "N", description = "Compares only that many objects in use with a thousand.")
+    private int onlyUsed;
+
     private final Random random = new Random(1);
 
     /** Size of a state, and of the part that the commands use at random. */
@@ -57,7 +60,8 @@ public final class GrowthCommand implements Callable<Integer> {
         Path folder = Files.createTempDirectory("holdfast-growth-");
         List<State> states = new ArrayList<>();
         try {
-            CASES.forEach(size -> states.add(create(size, folder.resolve("store-" + states.size()))));
+            List<Case> cases = onlyUsed > 0 ? List.of(CASES.get(0), new Case(onlyUsed, onlyUsed, 10, 10, 100)) : CASES;
+            cases.forEach(size -> states.add(create(size, folder.resolve("store-" + states.size()))));
             for (int i = 0; i < 2 * windows; i++) {
                 states.forEach(state -> state.micros().add(window(state)));
             }
@@ -65,7 +69,9 @@ public final class GrowthCommand implements Callable<Integer> {
                     "%10s %10s %9s %6s %7s %7s  %s%n",
                     "objects", "used", "sessions", "used", "bytes", "micros", "ratio (range)");
             states.forEach(state -> print(state, states.get(0)));
-            ReadsAfterRemovals.print(folder);
+            if (onlyUsed <= 0) {
+                ReadsAfterRemovals.print(folder);
+            }
         } finally {
             states.forEach(state -> state.bed().close());
             FileTrees.delete(folder);
@@ -83,8 +89,8 @@ public final class GrowthCommand implements Callable<Integer> {
                 .toList();
         bed.fill(
                 sessions.get(0),
-                size.objects(),
-                i -> Commands.put(dicts.get(i), 0, Commands.binary(size.valueBytes())));
+                size.objects() + size.usedObjects(), // the windows are too short to read each used row once
+                i -> Commands.put(dicts.get(i % size.objects()), 0, Commands.binary(size.valueBytes())));
         return new State(size, bed, dicts, sessions, new ArrayList<>());
     }
 

@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.OpenObject;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
+import io.holdfast.server.config.MemoryBudget;
 import io.holdfast.server.gateway.log.EntryPace;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.access.Caller;
@@ -20,6 +21,7 @@ import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.Store;
+import io.holdfast.statemachine.store.StoreMemory;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -45,6 +47,8 @@ final class KernelBed implements AutoCloseable {
     static final int SESSIONS_PER_ITEM = 500;
 
     private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
+
+    private static final StoreMemory MEMORY = MemoryBudget.of(System.getenv()).store();
 
     private final Store store;
     private final Kernel kernel;
@@ -75,7 +79,7 @@ final class KernelBed implements AutoCloseable {
     }
 
     KernelBed(Path folder) {
-        this(new BufferedStore(RocksStore.open(folder)));
+        this(new BufferedStore(RocksStore.open(folder, MEMORY), MEMORY));
     }
 
     KernelBed(Store store) {

@@ -27,7 +27,8 @@ public record MemoryBudget(long bytes, boolean isStated) {
         System.setProperty(HEAP, Long.toString((Runtime.getRuntime().maxMemory() + step - 1) / step * step));
     }
 
-    static MemoryBudget of(Map<String, String> environment) {
+    /** Returns the budget that an environment states, or else the one that follows from the heap. */
+    public static MemoryBudget of(Map<String, String> environment) {
         Long heap = Long.getLong(HEAP);
         String text = environment.getOrDefault(VARIABLE, "").strip();
         if (text.isEmpty()) {

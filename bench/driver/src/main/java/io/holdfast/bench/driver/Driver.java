@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
@@ -31,6 +32,17 @@ public interface Driver {
      * @throws UnsupportedOperationException if the system lacks the operation
      */
     Call open(Operation operation, String name) throws Exception;
+
+    /** Put that does not wait for its result. */
+    interface AsyncPut {
+        /** Begins to create or replace the entry of a key. */
+        CompletableFuture<?> begin(int key, byte[] value) throws Exception;
+    }
+
+    /** Opens a collection of entries for one thread. */
+    default AsyncPut asyncPut(String name) throws Exception {
+        throw new UnsupportedOperationException("asynchronous puts");
+    }
 
     /** Creates the entry of {@link Operation#PUT}, and returns a function that begins to write a value to it. */
     default Consumer<byte[]> writer(String name) throws Exception {

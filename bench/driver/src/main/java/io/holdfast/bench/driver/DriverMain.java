@@ -6,8 +6,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Runs the requests on standard input, one per line. Each reply is a line of standard output that begins with {@value
@@ -17,6 +19,8 @@ import java.util.stream.Collectors;
  *   <li>{@code run OPERATION CALLERS MILLIS RATE} returns a {@link Window}.
  *   <li>{@code apart OPERATION CALLERS MILLIS RATE} does the same with a client for each caller.
  *   <li>{@code steady MILLIS RATE} alternates a lock pair and a put, and returns their windows with a space between.
+ *   <li>{@code async KEYS MILLIS} returns a window of {@link AsyncPuts} to random keys.
+ *   <li>{@code fill FROM TO} does the same with one put to each key of a range.
  *   <li>{@code recover} returns when a put is acknowledged; see {@link Callers#recover}.
  *   <li>{@code hold NAME} acquires a lock, and never releases it.
  *   <li>{@code lead NAME} returns when this process is elected, and never resigns.
@@ -67,6 +71,16 @@ public final class DriverMain {
                 long nanos = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(words[1]));
                 LoadLoop loop = new LoadLoop(new LoadLoop.Time() {}, nanos, Double.parseDouble(words[2]));
                 return loop.runInTurn(both).stream().map(Window::encode).collect(Collectors.joining(" "));
+            }
+            case "async" -> {
+                IntStream keys = ThreadLocalRandom.current().ints(0, Integer.parseInt(words[1]));
+                return AsyncPuts.run(calls.driver().asyncPut("async"), keys, Long.parseLong(words[2]))
+                        .encode();
+            }
+            case "fill" -> {
+                IntStream keys = IntStream.range(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+                return AsyncPuts.run(calls.driver().asyncPut("async"), keys, Long.MAX_VALUE)
+                        .encode();
             }
             case "recover" -> callers.recover(calls.of(Operation.PUT, 1).get(0));
             case "hold" ->

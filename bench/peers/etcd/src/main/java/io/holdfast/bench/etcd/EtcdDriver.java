@@ -78,6 +78,11 @@ public final class EtcdDriver implements Driver {
     }
 
     @Override
+    public Driver.AsyncPut asyncPut(String name) {
+        return (key, value) -> store.put(bytes(name + "/" + key), ByteSequence.from(value));
+    }
+
+    @Override
     public Consumer<byte[]> writer(String name) throws Exception {
         ByteSequence key = bytes(name);
         store.put(key, VALUE).get();

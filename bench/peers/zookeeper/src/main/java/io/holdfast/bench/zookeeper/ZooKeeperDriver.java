@@ -4,6 +4,8 @@ package io.holdfast.bench.zookeeper;
 import io.holdfast.bench.driver.Driver;
 import io.holdfast.bench.driver.DriverMain;
 import io.holdfast.bench.driver.Operation;
+import java.util.BitSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,6 +13,7 @@ import java.util.function.Consumer;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.api.BackgroundCallback;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
@@ -31,6 +34,9 @@ public final class ZooKeeperDriver implements Driver {
     private static final AtomicIntegerArray CREATED = new AtomicIntegerArray(Operation.RANDOM_KEYS);
 
     private final CuratorFramework client;
+
+    /** Keys of asynchronous puts. The session orders a later put after the creation. */
+    private final BitSet begun = new BitSet();
 
     private ZooKeeperDriver(String addresses) throws InterruptedException {
         client = CuratorFrameworkFactory.newClient(addresses, RETRY);
@@ -81,6 +87,22 @@ public final class ZooKeeperDriver implements Driver {
                 };
             }
             default -> throw new UnsupportedOperationException(operation.toString());
+        };
+    }
+
+    @Override
+    public Driver.AsyncPut asyncPut(String name) throws Exception {
+        client.create().orSetData().forPath("/" + name, VALUE);
+        return (key, value) -> {
+            CompletableFuture<Integer> code = new CompletableFuture<>();
+            BackgroundCallback done = (source, event) -> code.complete(event.getResultCode());
+            if (begun.get(key)) {
+                client.setData().inBackground(done).forPath("/" + name + "/" + key, value);
+            } else {
+                client.create().inBackground(done).forPath("/" + name + "/" + key, value);
+                begun.set(key);
+            }
+            return code.thenAccept(result -> Driver.check(result == 0));
         };
     }
 
