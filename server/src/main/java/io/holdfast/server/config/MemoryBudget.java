@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.config;
 
+import io.holdfast.statemachine.store.EncodedRows;
 import io.holdfast.statemachine.store.StoreMemory;
 import java.util.Map;
 
@@ -42,7 +43,9 @@ public record MemoryBudget(long bytes, boolean isStated) {
     }
 
     public StoreMemory store() {
-        return new StoreMemory(percent());
+        // A large heap alone does not show that there is memory beside it.
+        long spare = isStated ? Math.max(0, bytes - DEFAULT.bytes) : 0;
+        return new StoreMemory(percent(), Math.min(spare / 4, EncodedRows.MAX_BYTES));
     }
 
     /** Returns the heap for entries of the Raft log, including the open segment of 16 MiB. */

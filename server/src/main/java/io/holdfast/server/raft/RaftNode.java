@@ -9,7 +9,9 @@ import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.SocketRpc;
 import io.holdfast.statemachine.store.BufferedStore;
+import io.holdfast.statemachine.store.EncodedRows;
 import io.holdfast.statemachine.store.RocksStore;
+import io.holdfast.statemachine.store.StoreMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -81,13 +83,17 @@ public final class RaftNode implements AutoCloseable {
         ApplyMetrics metrics = observers.metrics();
         GroupFolder group = GroupFolder.of(member.cluster(), folder);
         FileTrees.createPrivate(group.storage());
+        StoreMemory memory = config.limits().memory().store();
+        EncodedRows encoded = new EncodedRows(memory.encodedBytes());
         LiveState live = new LiveState(
                 folder.resolve("store"),
                 store -> new BufferedStore(
-                        new WatchedStore(
-                                RocksStore.open(store, config.limits().memory().store()),
-                                metrics.waits().of(DiskWaits.Part.STORE)),
-                        config.limits().memory().store()),
+                        new FilteredStore(
+                                RocksStore.open(store, memory),
+                                metrics.waits().of(DiskWaits.Part.STORE),
+                                memory.filterBytes()),
+                        memory,
+                        encoded),
                 config.limits().counts().stateHashes());
         ReplicatedState state = new ReplicatedState(live, observers);
         Stalls stalls = new Stalls(metrics.waits(), config.raft().electionMax());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Store that measures each read and write of another store while it runs. The time of a whole entry does not serve,
  * because it also grows on a busy processor. Checkpoints and compactions may take long, and are not measured here.
  */
-final class WatchedStore implements Store {
+class WatchedStore implements Store {
     private final Store store;
     private final WaitTracker waits;
     private final Reader reader;

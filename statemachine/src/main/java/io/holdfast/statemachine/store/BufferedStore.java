@@ -29,6 +29,7 @@ public final class BufferedStore implements Store {
 
     private final Store store;
     private final StoreMemory memory;
+    private final EncodedRows encoded;
 
     /** Number of buffered changes for each first byte of a key. Each table has its own first byte. */
     private final int[] counts = new int[256];
@@ -56,6 +57,13 @@ public final class BufferedStore implements Store {
 
     /** Creates a buffer with other sizes than the default ones. */
     public BufferedStore(Store store, StoreMemory memory) {
+        this(store, memory, new EncodedRows(memory.encodedBytes()));
+    }
+
+    /** Creates a buffer that takes over a cache. Its previous store must be closed. */
+    public BufferedStore(Store store, StoreMemory memory, EncodedRows encoded) {
+        encoded.clear();
+        this.encoded = encoded;
         this.store = store;
         this.memory = memory;
     }
@@ -67,8 +75,21 @@ public final class BufferedStore implements Store {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        Change change = buffered(Key.ofBytes(key));
-        return change == null ? store.get(key) : change.value();
+        Key wanted = Key.ofBytes(key);
+        synchronized (this) {
+            Change change = buffered(wanted);
+            byte[] known = change != null ? change.value() : encoded.get(wanted);
+            if (change != null || known != null) {
+                return known;
+            }
+        }
+        byte[] value = store.get(key); // another thread may flush meanwhile, but the buffer lacks this key
+        if (value != null) {
+            synchronized (this) {
+                encoded.add(wanted, value);
+            }
+        }
+        return value;
     }
 
     @Override
@@ -190,6 +211,7 @@ public final class BufferedStore implements Store {
                 failure = e;
                 throw e;
             }
+            changes.forEach(encoded::update);
             buffer = new LinkedHashMap<>(); // clear() would take time for the whole capacity
         }
         Arrays.fill(counts, 0);

@@ -5,21 +5,32 @@ package io.holdfast.statemachine.store;
  * Sizes of the caches and buffers of a store. They change no result and no count of work, so replicas may differ.
  *
  * @param percent the sizes in relation to the default ones; positive
+ * @param encodedBytes the size of the {@link EncodedRows}
  */
-public record StoreMemory(int percent) {
+public record StoreMemory(int percent, long encodedBytes) {
     public static final StoreMemory DEFAULT = new StoreMemory(100);
 
     /** Upper bound for the parts that are written at once, because entries wait meanwhile. */
     private static final int MAX_WRITTEN_PERCENT = 400;
+
+    /** Creates sizes without encoded rows. */
+    public StoreMemory(int percent) {
+        this(percent, 0);
+    }
 
     /** Returns the upper bound on the heap for decoded and buffered rows. */
     public long heapBytes() {
         return cacheBytes() + bufferBytes() + itemBytes();
     }
 
-    /** Returns the upper bound on the block cache and the memtables of RocksDB. */
+    /** Returns the upper bound on the encoded rows and the filter, and on the caches of RocksDB. */
     public long nativeBytes() {
-        return blockCacheBytes() + RocksStore.MEMTABLES * memtableBytes();
+        return encodedBytes + filterBytes() + blockCacheBytes() + RocksStore.MEMTABLES * memtableBytes();
+    }
+
+    /** Returns the size of the filter for missing keys. It should have a byte for each key. */
+    public int filterBytes() {
+        return (int) written(8L << 20);
     }
 
     long cacheBytes() {

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.raft;
+
+import com.google.common.hash.Hashing;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.server.threads.NodeThreads;
+import io.holdfast.statemachine.store.Store;
+import io.holdfast.statemachine.store.StoreException;
+import io.holdfast.statemachine.store.StoreReader;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Store that answers most reads of missing keys from a Bloom filter. RocksDB would check each memtable and each level.
+ *
+ * <p>The filter covers the tables with many such reads. Another thread fills it from a snapshot, and each write adds
+ * its keys. Removed keys stay in it, so it is filled again when useless reads have cost more than the last scan.
+ */
+final class FilteredStore extends WatchedStore {
+    /** Useless reads of a table before the first scan. */
+    static final int MIN_MISSES = 4_096;
+
+    private static final Logger LOG = LoggerFactory.getLogger(FilteredStore.class);
+
+    /** Bytes of values that cost a scan as much as one row. */
+    private static final int ROW_BYTES = 128;
+
+    private final Store unwatched;
+    private final int bytes;
+    private final long[] misses = new long[128];
+    /** Tables whose written keys enter the filter. */
+    private final BitSet tables = new BitSet();
+
+    /** The filter. Each key has four bits in one word. */
+    private ByteBuffer words = ByteBuffer.allocate(0);
+
+    private boolean isComplete;
+    private volatile long scanCost;
+    private volatile @Nullable Thread filling;
+    private volatile boolean closed;
+
+    FilteredStore(Store store, WaitTracker waits, int bytes) {
+        super(store, waits);
+        this.unwatched = store;
+        this.bytes = bytes / Long.BYTES * Long.BYTES;
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+        if (isAbsent(key)) {
+            return null;
+        }
+        byte[] value = super.get(key);
+        if (value == null) {
+            missed(table(key));
+        }
+        return value;
+    }
+
+    /** Returns true only if the store certainly lacks the key. */
+    synchronized boolean isAbsent(byte[] key) {
+        if (!isComplete || !tables.get(table(key))) {
+            return false;
+        }
+        long hash = hash(key);
+        return (~words.getLong(offset(hash)) & bits(hash)) != 0;
+    }
+
+    /** Holds the lock for both steps, so that a key is either added or in the snapshot of the next scan. */
+    @Override
+    public synchronized void write(List<Change> changes) {
+        if (!tables.isEmpty()) {
+            changes.forEach(change -> add(change.key()));
+        }
+        super.write(changes);
+    }
+
+    private synchronized void add(byte[] key) {
+        if (tables.get(table(key))) {
+            long hash = hash(key);
+            words.putLong(offset(hash), words.getLong(offset(hash)) | bits(hash));
+        }
+    }
+
+    private synchronized void missed(int table) {
+        Thread last = filling;
+        if (last != null && last.isAlive()) {
+            return;
+        }
+        if (++misses[table] >= Math.max(MIN_MISSES, scanCost)) {
+            misses[table] = 0;
+            Thread next = NodeThreads.create("key-filter", () -> fill(table));
+            filling = next;
+            next.start();
+        }
+    }
+
+    private void fill(int further) {
+        try (StoreReader snapshot = restart(further)) {
+            long cost = 0;
+            long maxCost = 2L * bytes; // more keys would set nearly all bits
+            for (int table : tables.stream().toArray()) {
+                try (RowIterator rows = snapshot.scan(new byte[] {(byte) table}, new byte[] {(byte) (table + 1)})) {
+                    while (!closed && cost < maxCost && rows.next()) {
+                        add(rows.key());
+                        cost += 1 + rows.value().length / ROW_BYTES;
+                    }
+                }
+            }
+            synchronized (this) {
+                scanCost = cost;
+                isComplete = !closed && cost < maxCost;
+            }
+        } catch (StoreException | OutOfMemoryError e) {
+            scanCost = Long.MAX_VALUE;
+            LOG.warn("filter of keys not filled; reads continue without it cause={}", e.toString());
+        }
+    }
+
+    private synchronized StoreReader restart(int further) {
+        isComplete = false;
+        for (int at = 0; at < words.capacity(); at += Long.BYTES) {
+            words.putLong(at, 0);
+        }
+        words = words.capacity() == 0 ? ByteBuffer.allocateDirect(bytes) : words;
+        tables.set(further);
+        return unwatched.snapshot();
+    }
+
+    /** Returns the number of a key's table, which is at most 127. */
+    private static int table(byte[] key) {
+        return key[0];
+    }
+
+    private static long hash(byte[] key) {
+        return Hashing.farmHashFingerprint64().hashBytes(key).asLong();
+    }
+
+    private int offset(long hash) {
+        return Long.BYTES * (int) ((hash >>> 24) % (bytes / Long.BYTES));
+    }
+
+    private static long bits(long hash) {
+        return (1L << hash) | (1L << (hash >>> 6)) | (1L << (hash >>> 12)) | (1L << (hash >>> 18));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        Optional.ofNullable(filling).ifPresent(Uninterruptibles::joinUninterruptibly);
+        super.close();
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.statemachine.store.RocksStore;
+import io.holdfast.statemachine.store.Store;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FilteredStoreTest {
+    private static final int STORED = 2_000;
+
+    @TempDir
+    private Path folder;
+
+    private static byte[] key(int table, int number) {
+        return ByteBuffer.allocate(5).put((byte) table).putInt(number).array();
+    }
+
+    private FilteredStore open(int bytes) {
+        Store below = RocksStore.open(folder);
+        below.write(IntStream.range(0, 2 * STORED)
+                .mapToObj(i -> new Store.Change(key(1 + i % 2, i / 2), new byte[1]))
+                .toList());
+        return new FilteredStore(below, new WaitTracker(System::nanoTime), bytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {992, 4 << 10, 64 << 10})
+    void keysFromBeforeDuringAndAfterScans_areFound(int bytes) {
+        Random random = new Random(bytes);
+        try (Store store = open(bytes)) {
+            for (int next = STORED; next < STORED + 2 * FilteredStore.MIN_MISSES; next++) {
+                assertNull(store.get(key(1, next)));
+                assertNull(store.get(key(2, next)));
+                store.write(List.of(new Store.Change(key(1, next), new byte[1])));
+                assertNotNull(store.get(key(1, random.nextInt(next + 1))));
+                assertNotNull(store.get(key(2, random.nextInt(STORED))));
+            }
+        }
+    }
+
+    @Test
+    void missingKeys_rarelyReachTheStore() {
+        try (FilteredStore store = open(2 * STORED)) {
+            IntStream.rangeClosed(1, FilteredStore.MIN_MISSES).forEach(i -> store.get(key(1, -i)));
+
+            await().until(() -> IntStream.rangeClosed(1, 1_000)
+                            .filter(i -> store.isAbsent(key(1, -i)))
+                            .count()
+                    > 980);
+            assertThat(IntStream.range(0, STORED))
+                    .noneMatch(i -> store.isAbsent(key(1, i)) || store.isAbsent(key(2, i)));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cache of small rows of RocksDB, as bytes outside the heap. The collector would copy decoded rows, and RocksDB needs
+ * microseconds even for a cached block. Not thread-safe.
+ */
+public final class EncodedRows {
+    /** Largest size. The hash of a key has no bits for more shards. */
+    public static final long MAX_BYTES = 4L << 30;
+
+    private static final int SHARD_BYTES = 4 << 20;
+
+    /** Reads of the store for each further shard. So a small state takes little memory, and no entry allocates much. */
+    private static final int READS_PER_SHARD = 512;
+
+    private final List<RowRing> shards = new ArrayList<>();
+    private final int count;
+    private final int shardBytes;
+    private boolean mayGrow = true;
+    private long reads;
+
+    /** Creates a cache of at most that size, which may be 0. */
+    public EncodedRows(long bytes) {
+        this((int) (bytes / SHARD_BYTES), SHARD_BYTES);
+    }
+
+    EncodedRows(int count, int shardBytes) {
+        this.count = count;
+        this.shardBytes = shardBytes;
+    }
+
+    /** Removes all rows. The next store reuses the memory, because only the collector could free it. */
+    void clear() {
+        shards.forEach(RowRing::clear);
+    }
+
+    /** Returns the bytes of a row; null if the cache does not have it. */
+    byte @Nullable [] get(Key key) {
+        RowRing shard = shardOf(key);
+        return shard == null ? null : shard.get(key);
+    }
+
+    /** Adds a row that {@link #get} has not found, and that was read from the store. */
+    void add(Key key, byte[] value) {
+        if (shards.size() < count && mayGrow && ++reads % READS_PER_SHARD == 0) {
+            try {
+                shards.add(new RowRing(shardBytes));
+            } catch (OutOfMemoryError e) { // the direct memory is at its limit
+                mayGrow = false;
+                shards.clear();
+            }
+        }
+        RowRing shard = shardOf(key);
+        if (shard != null) {
+            shard.add(key, value);
+        }
+    }
+
+    /** Applies a change of the store, if the cache has its row. */
+    void update(Store.Change change) {
+        RowRing shard = shardOf(change.key);
+        if (shard != null) {
+            shard.update(change);
+        }
+    }
+
+    private @Nullable RowRing shardOf(Key key) {
+        int number = count == 0 ? 0 : (key.hashCode() >>> RowRing.TAG_BITS) % count;
+        return number < shards.size() ? shards.get(number) : null;
+    }
+}

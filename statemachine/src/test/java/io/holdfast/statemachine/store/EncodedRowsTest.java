@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EncodedRowsTest {
+    @ParameterizedTest
+    @ValueSource(ints = {2 << 10, 16 << 10, 256 << 10})
+    void anySize_changesNoResult(int shardBytes) {
+        Random random = new Random(shardBytes);
+        EncodedRows cache = new EncodedRows(3, shardBytes);
+        for (int stores = 0; stores < 3; stores++) {
+            Store model = new MemoryStore();
+            Store store = new BufferedStore(new MemoryStore(), new StoreMemory(1), cache);
+            for (int step = 0; step < 20_000; step++) {
+                byte[] key = Key.of((byte) 1, random.nextInt(30), new byte[random.nextInt(20)])
+                        .bytes();
+                if (random.nextBoolean()) {
+                    assertArrayEquals(model.get(key), store.get(key));
+                    continue;
+                }
+                byte[] value = new byte[random.nextInt(step % 20 == 0 ? 1_200 : 40)];
+                random.nextBytes(value);
+                List<Store.Change> change = List.of(new Store.Change(key, step % 7 == 0 ? null : value));
+                model.write(change);
+                store.write(change);
+            }
+        }
+    }
+
+    @Test
+    void rowsInUse_needNoReadOfTheStore() {
+        Store below = new MemoryStore();
+        Store store = new BufferedStore(below, new StoreMemory(100, 4 << 20));
+        List<byte[]> keys = IntStream.range(0, 2_000)
+                .mapToObj(i -> Key.of((byte) 1, i).bytes())
+                .toList();
+        below.write(keys.stream().map(key -> new Store.Change(key, key)).toList());
+        keys.forEach(store::get);
+        keys.forEach(store::get);
+
+        below.write(keys.stream().map(key -> new Store.Change(key, null)).toList());
+
+        assertThat(keys).allMatch(key -> Arrays.equals(key, store.get(key)));
+    }
+}
