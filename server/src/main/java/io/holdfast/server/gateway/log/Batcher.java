@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Joins requests into batches, and appends each batch to the log as one entry.
  *
  * <p>Requests that arrive while earlier batches are in flight form the next batch. So an idle batcher appends at once,
- * and a busy one appends few large entries. The {@link FairQueue} chooses the requests of a batch. One thread appends,
+ * except for {@link ReturningCallers}, and a busy one appends few large entries.
+ *
+ * <p>The {@link FairQueue} chooses the requests of a batch. One thread appends,
  * so the log has the requests of a session in the order in which they were added.
  *
  * <p>A batch that only reads needs no entry ({@code docs/design/reads.md}). It is alone in flight, so its queries keep
@@ -46,6 +48,7 @@ public final class Batcher implements AutoCloseable {
 
     private final WorkEstimates estimates;
     private final FairQueue<GatewayRequest> queue;
+    private final ReturningCallers callers = new ReturningCallers();
     /** Callbacks for the next entry. They do not depend on the state, so they overtake requests that wait. */
     private final Set<GatewayRequest.CommitCallback> callbacks = new LinkedHashSet<>();
 
@@ -101,6 +104,7 @@ public final class Batcher implements AutoCloseable {
 
     /** Adds a request. It is appended when its lane has its turn. */
     public synchronized void add(GatewayRequest request) {
+        callers.returned();
         enqueue(request);
         if (!held) {
             wake();
@@ -137,6 +141,11 @@ public final class Batcher implements AutoCloseable {
         spacingNanos = networkNanos / ENTRIES_PER_ROUND_TRIP;
         awaitsSpacing = false;
         signal();
+    }
+
+    /** Notes the number of outcomes that are about to be sent. The next batch may wait briefly for their callers. */
+    public synchronized void answering(int outcomes) {
+        callers.answered(outcomes, System.nanoTime());
     }
 
     /** Appends an entry, even an empty one. */
@@ -212,7 +221,7 @@ public final class Batcher implements AutoCloseable {
     }
 
     private void signal() {
-        if (due && (mayAppend() || (!awaitsSpacing && mayAppendSpaced()))) {
+        if (due && !callers.isDelaying() && (mayAppend() || (!awaitsSpacing && mayAppendSpaced()))) {
             notifyAll();
         }
     }
@@ -335,7 +344,12 @@ public final class Batcher implements AutoCloseable {
         while (!closed) {
             awaitsSpacing = due && mayAppendSpaced();
             long left = awaitsSpacing ? spacingNanos - (System.nanoTime() - appendedAt) : Long.MAX_VALUE;
-            if (left <= 0 || (due && mayAppend())) {
+            boolean hasTurn = left <= 0 || (due && mayAppend());
+            boolean mayWait = hasTurn && queuedForEntry > 0 && !entryDue && !held && !isFull();
+            long delay = callers.delay(System.nanoTime(), mayWait);
+            if (delay > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, delay);
+            } else if (hasTurn) {
                 LeaderTerm term = leadership.current();
                 if (term != null) {
                     return term;

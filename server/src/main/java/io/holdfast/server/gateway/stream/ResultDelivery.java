@@ -117,6 +117,7 @@ final class ResultDelivery {
     /** Sends the results of an entry, and lets the gateway continue with requests that waited for the entry. */
     void applied(LeaderTerm term, ApplyResult applied) {
         applied.opened().forEach(session -> handshake.opened(term, session));
+        batcher.answering(applied.completions().size());
         applied.completions().forEach(this::completed);
         applied.parked().forEach(waiting -> parked(waiting.session(), waiting.sequence()));
         metrics.sessions(applied);
