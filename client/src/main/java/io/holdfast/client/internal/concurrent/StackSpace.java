@@ -34,6 +34,15 @@ public final class StackSpace {
         long unused = descend(TO_QUEUE, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
 
+    /**
+     * Does nothing if the stack has room to leave a wait to another thread, and later the release of its grant.
+     *
+     * @throws StackOverflowError otherwise; nothing has changed
+     */
+    public static void requireToWait() {
+        long unused = descend(2 * TO_QUEUE, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
+    }
+
     /** Returns whether the stack has room to send requests. */
     public static boolean isEnoughToSend() {
         try {

@@ -316,8 +316,13 @@ public final class Session {
      *     sent
      */
     public void submitWait(PendingRequest pending, boolean bounded) {
-        StackSpace.requireToSend();
-        enqueue(pending, bounded, true);
+        boolean sends = sender.isIdle();
+        if (sends) {
+            StackSpace.requireToSend();
+        } else {
+            StackSpace.requireToWait();
+        }
+        enqueue(pending, bounded, sends);
     }
 
     private void enqueue(PendingRequest pending, boolean bounded, boolean hasStack) {
