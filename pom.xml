@@ -546,6 +546,9 @@
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
               <forkNumber>${surefire.forkNumber}</forkNumber>
             </systemPropertyVariables>
+            <environmentVariables>
+              <HOLDFAST_WARM_UP>off</HOLDFAST_WARM_UP>
+            </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
@@ -565,6 +568,9 @@
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/conf/logback-tests.xml</logback.configurationFile>
               <forkNumber>${surefire.forkNumber}</forkNumber>
             </systemPropertyVariables>
+            <environmentVariables>
+              <HOLDFAST_WARM_UP>off</HOLDFAST_WARM_UP>
+            </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>

@@ -62,7 +62,7 @@ class Node:
             with self.log.open("a") as log:
                 self.process = subprocess.Popen(
                     [COMMAND, "node", "--config", self.cluster.config, "--node", self.name],
-                    env={"HOLDFAST_JAVA_OPTS": JAVA_OPTIONS, **os.environ},
+                    env={"HOLDFAST_JAVA_OPTS": JAVA_OPTIONS, "HOLDFAST_WARM_UP": "off", **os.environ},
                     stdout=log,
                     stderr=log,
                 )

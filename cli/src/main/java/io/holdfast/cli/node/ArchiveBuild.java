@@ -3,6 +3,7 @@ package io.holdfast.cli.node;
 
 import io.holdfast.server.node.Polling;
 import io.holdfast.server.raft.FileTrees;
+import io.holdfast.server.warmup.WarmUp;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -116,6 +117,7 @@ final class ArchiveBuild {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(archive.log().toFile()));
         // These variables have the addresses and credentials of a real cluster.
         process.environment().keySet().removeIf(name -> name.startsWith("HOLDFAST_"));
+        process.environment().put(WarmUp.VARIABLE, "off");
         processes.add(process.start());
     }
 

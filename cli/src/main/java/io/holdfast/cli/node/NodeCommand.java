@@ -13,6 +13,8 @@ import io.holdfast.server.config.OwnNames;
 import io.holdfast.server.config.Ports;
 import io.holdfast.server.node.Node;
 import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.warmup.WarmUp;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +40,7 @@ public final class NodeCommand implements Callable<Integer> {
 
     /**
      * True if the node stops when its standard input is closed. So a test that is killed leaves no nodes: its end of
-     * the pipe closes.
+     * the pipe closes. Such a node has no warm-up.
      */
     @Option(names = "--while-stdin-open", hidden = true)
     private boolean whileStdinOpen;
@@ -56,8 +58,11 @@ public final class NodeCommand implements Callable<Integer> {
                 () -> OwnNames.await(cluster.requireMember(name), HostAddresses.SYSTEM, OwnNames.PATIENCE));
         NodeConfig node = ConfigReader.read(config.file(), name);
         Ports.requireFree(node.self());
+        Duration warmUpLimit = whileStdinOpen ? Duration.ZERO : WarmUp.limit(System.getenv());
         Node running = Node.start(node);
-        NodeShutdown shutdown = NodeShutdown.onSignal(running, () -> {});
+        log.hide(WarmUp.MARK);
+        WarmUp warmUp = WarmUp.start(running, node, warmUpLimit);
+        NodeShutdown shutdown = NodeShutdown.onSignal(running, warmUp::close);
         shutdown.keepMajorityIfAsked();
         running.awaitTermination();
         // Also reached after a signal; the process then ends when its shutdown hook has ended.

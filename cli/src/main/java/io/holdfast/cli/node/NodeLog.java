@@ -10,6 +10,8 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
 import io.holdfast.protocol.text.Printable;
 import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.ConfigReader;
@@ -48,6 +50,21 @@ final class NodeLog {
             undo.add(() -> out.setEncoder(before));
             out.setEncoder(json());
         }
+    }
+
+    /** Drops the events that have the text in their message, or in the name of their thread. */
+    void hide(String text) {
+        Filter<ILoggingEvent> filter = new Filter<>() {
+            @Override
+            public FilterReply decide(ILoggingEvent event) {
+                return (event.getThreadName() + event.getFormattedMessage()).contains(text)
+                        ? FilterReply.DENY
+                        : FilterReply.NEUTRAL;
+            }
+        };
+        context.getLogger(Logger.ROOT_LOGGER_NAME)
+                .iteratorForAppenders()
+                .forEachRemaining(out -> out.addFilter(filter));
     }
 
     JsonEncoder json() {

@@ -41,6 +41,7 @@ import io.holdfast.server.raft.PeerIds;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.raft.RaftObservers;
 import io.holdfast.server.watch.Watches;
+import io.holdfast.statemachine.Kernel;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -335,6 +336,15 @@ public final class Node implements AutoCloseable {
     /** Returns the cluster version by which this node admits requests. It is current only while the node leads. */
     public int clusterVersion() {
         return gateway.leadership().version();
+    }
+
+    /** Returns a count that rises with each command that this node applies, and with each query of a session. */
+    public long requestCount() {
+        long revision = raft.get()
+                .map(now -> now.state().kernel())
+                .map(Kernel::revision)
+                .orElse(0L);
+        return revision + (long) metrics.counter("holdfast.answers").count();
     }
 
     /** Returns whether this node leads and serves sessions. */

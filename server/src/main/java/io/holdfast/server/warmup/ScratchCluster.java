@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.warmup;
+
+import io.grpc.ManagedChannel;
+import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.node.LocalNodes;
+import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.raft.FileTrees;
+import io.holdfast.server.remote.AdminLogin;
+import io.holdfast.server.tls.CertificateAuthority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Leader and follower in this process that share no state with its node. Their ports are on loopback, and require a
+ * certificate from their private folder. Not thread-safe.
+ */
+final class ScratchCluster implements AutoCloseable {
+    private static final String SETTINGS = """
+            cluster: warm-up
+            raft: {election-min: 1s, election-max: 3s}
+            snapshots: {apply-time: 24h}
+            limits: {sessions: 16}
+            tls:
+              client: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}
+              http: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}
+              raft: {certificate: $node.pem, key: $node.key, ca: ca.pem}
+            nodes:
+            """;
+    private static final String HOST = "127.0.0.1";
+
+    private final ClusterConfig config;
+    private final LocalNodes nodes = new LocalNodes();
+
+    /** Writes the configuration and the certificates. The names of the nodes begin with the prefix. */
+    ScratchCluster(Path folder, String prefix) throws IOException {
+        FileTrees.createPrivate(folder);
+        CertificateAuthority ca = new CertificateAuthority(prefix);
+        CertificateAuthority.writeCertificates(
+                folder.resolve("ca.pem"), List.of(ca.own().certificate()));
+        StringBuilder yaml = new StringBuilder(SETTINGS);
+        Set<Integer> ports = new HashSet<>();
+        for (String name : List.of(prefix + "-a", prefix + "-b")) {
+            ca.issue(name, List.of(HOST), Duration.ofDays(1)).write(folder, name);
+            yaml.append("  %s: {data: %1$s, client: %s, raft: %s, http: %s}\n"
+                    .formatted(name, free(ports), free(ports), free(ports)));
+        }
+        Path file = Files.writeString(folder.resolve("scratch.yaml"), yaml);
+        config = ConfigReader.check(file, Map.of("HOLDFAST_MEMORY", "512MiB"), Optional.empty())
+                .config();
+    }
+
+    /** Returns an ephemeral port, because any other one may belong to a service that has not started yet. */
+    private static Endpoint free(Set<Integer> used) throws IOException {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return used.add(probe.getLocalPort()) ? new Endpoint(HOST, probe.getLocalPort()) : free(used);
+        }
+    }
+
+    void start() throws NodeStartException {
+        for (MemberConfig member : config.members()) {
+            nodes.startGuest(config.forNode(member.name()));
+        }
+    }
+
+    /** Returns a new channel to the leader; empty if there is none. */
+    Optional<ManagedChannel> connect() throws IOException {
+        for (MemberConfig member : config.members()) {
+            var failure = nodes.failure(member.name());
+            if (failure.isPresent()) {
+                throw new IOException(failure.get().reason());
+            }
+        }
+        return nodes.serving().stream().findFirst().map(name -> {
+            AdminLogin login = new AdminLogin(config.security().tls("client").map(tls -> tls.settings(name)), "");
+            return login.channel(config.requireMember(name).client(), login.context())
+                    .proxyDetector(address -> null)
+                    .directExecutor()
+                    .build();
+        });
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

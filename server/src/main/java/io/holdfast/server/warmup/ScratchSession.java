@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.warmup;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.DictCommand;
+import io.holdfast.protocol.v1.DictGet;
+import io.holdfast.protocol.v1.DictParameters;
+import io.holdfast.protocol.v1.DictPut;
+import io.holdfast.protocol.v1.DictQuery;
+import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.KeepAlive;
+import io.holdfast.protocol.v1.LockAcquire;
+import io.holdfast.protocol.v1.LockCommand;
+import io.holdfast.protocol.v1.LockParameters;
+import io.holdfast.protocol.v1.LockRelease;
+import io.holdfast.protocol.v1.OpenObject;
+import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Query;
+import io.holdfast.protocol.v1.QueueCommand;
+import io.holdfast.protocol.v1.QueueGet;
+import io.holdfast.protocol.v1.QueueParameters;
+import io.holdfast.protocol.v1.QueuePut;
+import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.Request;
+import io.holdfast.protocol.v1.Requests;
+import io.holdfast.protocol.v1.Result;
+import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.protocol.v1.SessionsGrpc;
+import io.holdfast.protocol.v1.Value;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Session that makes the most common calls. The Java client would load and compile a second copy of gRPC. One thread
+ * uses it. A method throws {@link IOException} if the stream ends or is too slow.
+ */
+final class ScratchSession implements StreamObserver<ServerFrame>, AutoCloseable {
+    private static final long PATIENCE_SECONDS = 5;
+    private static final int KEYS = 20_000;
+    private static final int BATCH = 8;
+    private static final Value VALUE =
+            Value.newBuilder().setBinary(ByteString.copyFrom(new byte[32])).build();
+
+    private final ManagedChannel channel;
+    private final StreamObserver<ClientFrame> out;
+    /** Answers to the one frame in flight. */
+    private final BlockingQueue<ServerFrame> in = new LinkedBlockingQueue<>();
+
+    private final List<Long> unacknowledged = new ArrayList<>();
+    private long sequence;
+    private long rounds;
+    private long dict;
+    private long lock;
+    private long queue;
+
+    ScratchSession(ManagedChannel channel) {
+        this.channel = channel;
+        this.out = SessionsGrpc.newStub(channel).connect(this);
+    }
+
+    /** Opens the session and its objects. */
+    void open() throws IOException, InterruptedException {
+        out.onNext(ClientFrame.newBuilder()
+                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).setAcknowledgesAtOnce(true))
+                .build());
+        receive();
+        dict = openObject(Parameters.newBuilder().setDict(DictParameters.getDefaultInstance()));
+        lock = openObject(Parameters.newBuilder().setLock(LockParameters.getDefaultInstance()));
+        queue = openObject(Parameters.newBuilder().setQueue(QueueParameters.getDefaultInstance()));
+    }
+
+    private long openObject(Parameters.Builder parameters) throws IOException, InterruptedException {
+        OpenObject.Builder open =
+                OpenObject.newBuilder().setName(parameters.getKindCase().name()).setParameters(parameters);
+        return call(Command.newBuilder().setOpen(open)).getOpened().getObject();
+    }
+
+    /** Causes six log entries, and a quorum check. */
+    void round() throws IOException, InterruptedException {
+        rounds++;
+        out.onNext(ClientFrame.newBuilder()
+                .setKeepAlive(KeepAlive.newBuilder().setNonce(rounds))
+                .build());
+        call(put());
+        LockCommand.Builder ofLock = LockCommand.newBuilder().setObject(lock);
+        Reply grant = call(Command.newBuilder()
+                .setLock(ofLock.setAcquire(LockAcquire.newBuilder().setOwnerTag(1))));
+        long token = grant.getLock().getAcquired().getToken();
+        call(Command.newBuilder()
+                .setLock(ofLock.setRelease(
+                        LockRelease.newBuilder().setOwnerTag(1).setToken(token))));
+        QueueCommand.Builder ofQueue = QueueCommand.newBuilder().setObject(queue);
+        call(Command.newBuilder().setQueue(ofQueue.setPut(QueuePut.newBuilder().addValues(VALUE))));
+        call(Command.newBuilder().setQueue(ofQueue.setGet(QueueGet.newBuilder().setMax(1))));
+        exchange(Stream.generate(() -> request(put())).limit(BATCH).toList());
+        DictQuery.Builder get = DictQuery.newBuilder()
+                .setObject(dict)
+                .setGet(DictGet.newBuilder().setKey(key()));
+        exchange(List.of(Request.newBuilder()
+                .setQuery(Query.newBuilder().setId(rounds).setDict(get))
+                .build()));
+    }
+
+    private Command.Builder put() {
+        return Command.newBuilder()
+                .setDict(DictCommand.newBuilder()
+                        .setObject(dict)
+                        .setPut(DictPut.newBuilder().setKey(key()).setValue(VALUE)));
+    }
+
+    private static Value.Builder key() {
+        return Value.newBuilder().setText("key-" + ThreadLocalRandom.current().nextInt(KEYS));
+    }
+
+    private Request request(Command.Builder command) {
+        command.setSequence(++sequence).addAllAcknowledged(unacknowledged);
+        unacknowledged.clear();
+        return Request.newBuilder().setCommand(command).build();
+    }
+
+    private Reply call(Command.Builder command) throws IOException, InterruptedException {
+        return exchange(List.of(request(command)));
+    }
+
+    /** Sends the requests in one frame, waits for all results, and returns the last reply. */
+    private Reply exchange(List<Request> requests) throws IOException, InterruptedException {
+        out.onNext(ClientFrame.newBuilder()
+                .setRequests(Requests.newBuilder().addAllRequests(requests))
+                .build());
+        Reply last = Reply.getDefaultInstance();
+        for (int left = requests.size(); left > 0; ) {
+            for (Result result : receive().getResults().getResultsList()) {
+                if (result.getOutcome().hasRefused() || result.getAnswer().hasRefused()) {
+                    throw new IllegalStateException("a request was refused: " + result);
+                }
+                if (result.hasOutcome()) {
+                    unacknowledged.add(result.getId());
+                    last = result.getOutcome().getDone();
+                }
+                left -= result.hasParked() ? 0 : 1;
+            }
+        }
+        return last;
+    }
+
+    private ServerFrame receive() throws IOException, InterruptedException {
+        ServerFrame frame = in.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        if (frame == null || !(frame.hasResults() || frame.hasKeepAlive() || frame.hasWelcome())) {
+            throw new IOException("the stream has ended or timed out");
+        }
+        return frame;
+    }
+
+    @Override
+    public void onNext(ServerFrame frame) {
+        in.add(frame);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        onCompleted();
+    }
+
+    @Override
+    public void onCompleted() {
+        in.add(ServerFrame.getDefaultInstance());
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.server.warmup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.server.config.ClusterConfig;
+import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.TlsConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WarmUpTest {
+    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final long MILLI = 1_000_000;
+
+    @TempDir
+    private Path data;
+
+    private NodeConfig config(Map<String, String> environment) throws IOException {
+        String yaml = "cluster: c\nnodes: {n1: "
+                + "{client: 127.0.0.1:4501, raft: 127.0.0.1:4502, http: 127.0.0.1:4503, data: .}}";
+        return ConfigReader.check(Files.writeString(data.resolve("c.yaml"), yaml), environment, Optional.empty())
+                .config()
+                .forNode("n1");
+    }
+
+    @Test
+    @Tag("slow")
+    void warmUp_runsItsRounds_andLeavesNothing() throws IOException {
+        System.gc(); // the garbage of other tests must not look like a full heap
+
+        assertThat(new WarmUp(config(Map.of()), () -> true, () -> 0).run(LONG, 3))
+                .isEqualTo(3);
+
+        assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                        .noneMatch(thread -> thread.getName().contains(WarmUp.MARK)));
+    }
+
+    @Test
+    @Tag("slow")
+    void scratchPorts_areOnLoopback_andRequireACertificate() throws IOException {
+        new ScratchCluster(data, "scratch").close();
+
+        ClusterConfig scratch = ConfigReader.read(data.resolve("scratch.yaml"));
+        assertThat(scratch.security().tls().values())
+                .hasSize(3)
+                .allMatch(tls -> tls.clientCertificates() == TlsConfig.ClientCertificates.REQUIRED);
+        assertThat(scratch.members().stream().flatMap(node -> Stream.of(node.client(), node.raft(), node.http())))
+                .allMatch(port -> port.host().equals("127.0.0.1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HOLDFAST_WARM_UP, off", "HOLDFAST_MEMORY, 768MiB", "HOLDFAST_CONF_DISK_LOW, 1024GiB"})
+    void nodeWithoutRoom_onlyDeletesTheFilesOfAKilledProcess(String variable, String value) throws IOException {
+        assumeTrue(data.toFile().getUsableSpace() < 1L << 40);
+        Map<String, String> environment = Map.of(variable, value);
+        Files.createDirectories(data.resolve(WarmUp.FOLDER).resolve("left"));
+
+        assertThat(new WarmUp(config(environment), () -> true, () -> 0).run(WarmUp.limit(environment), 1))
+                .isZero();
+
+        assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
+    }
+
+    @Test
+    void realRequests_pauseIt_andManyEndIt() {
+        WarmUpPace pace = new WarmUpPace(0, LONG, 7_000);
+
+        assertThat(pace.next(0, 7_000)).isEqualTo(WarmUpPace.Step.RUN);
+        assertThat(pace.next(MILLI, 7_002)).isEqualTo(WarmUpPace.Step.PAUSE);
+        assertThat(pace.next(10 * MILLI, 7_002)).isEqualTo(WarmUpPace.Step.PAUSE);
+        assertThat(pace.next(11 * MILLI, 7_002)).isEqualTo(WarmUpPace.Step.RUN);
+        assertThat(pace.next(12 * MILLI, 7_300)).isEqualTo(WarmUpPace.Step.END);
+        assertThat(new WarmUpPace(0, LONG, 0).next(LONG.toNanos(), 0)).isEqualTo(WarmUpPace.Step.END);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"soon", "-1s", "11m"})
+    void wrongLimit_isRefused(String text) {
+        assertThatThrownBy(() -> WarmUp.limit(Map.of(WarmUp.VARIABLE, text)))
+                .hasMessageContaining("HOLDFAST_WARM_UP is '" + text + "'");
+    }
+}
