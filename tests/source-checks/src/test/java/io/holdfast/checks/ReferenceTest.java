@@ -55,6 +55,7 @@ class ReferenceTest {
     void metrics_areThoseThatANodeRegisters() {
         String server = sources(SERVER);
         List<String> registered = new ArrayList<>(find("\"holdfast\\.([a-z.]*[a-z])\"", server));
+        registered.remove("yaml"); // the name of a file
         registered.addAll(find("\\b(?:gauge|flag|add)\\(\\s*\"([a-z.]+)\",", sources(SERVER + "health/")));
         find("sessionCounter\\(registry, \"(\\w+)\"", server).forEach(event -> registered.add("sessions." + event));
 
