@@ -70,6 +70,11 @@ final class RunOptions {
     private Optional<String> python = Optional.empty();
 
     @Option(
+            names = "--http",
+            description = "Runs HTTP callers beside the Java clients, and drops and repeats their messages.")
+    private boolean http;
+
+    @Option(
             names = "--think",
             paramLabel = "MILLIS",
             description = "Longest pause of a worker between two steps. Default: 25 for each workload.")
@@ -120,6 +125,7 @@ final class RunOptions {
                     against,
                     secure,
                     python,
+                    http,
                     think);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);

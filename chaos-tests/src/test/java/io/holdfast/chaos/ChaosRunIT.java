@@ -9,6 +9,7 @@ import io.holdfast.chaos.report.RunResult;
 import io.holdfast.chaos.run.ChaosRun;
 import io.holdfast.chaos.run.Preset;
 import io.holdfast.chaos.run.RunPlan;
+import io.holdfast.chaos.workload.HttpSteps;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,17 @@ class ChaosRunIT {
         assertThat(result.findings())
                 .extracting(each -> each.rule().name())
                 .contains("register", "mutual-exclusion", "queue-loss", "replica");
+    }
+
+    @Test
+    @Tag("nightly")
+    void runWithHttpCallers_isValid() throws Exception {
+        RunPlan plan =
+                new RunPlan(HttpSteps.names(), Preset.SMOKE.faults(), SEED, 3, 1, Optional.empty(), Optional.empty());
+
+        RunResult result = new ChaosRun(plan.withHttp(true), REPORTS, System.out).run();
+
+        assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.VALID);
     }
 
     @Test

@@ -31,10 +31,12 @@ final class LeaseChecker implements Checker {
     }
 
     private static void check(List<Operation> lock, Operation held, Operation pause, Findings findings) {
+        // An HTTP caller, whose keep-alives may be lost, records its remaining lease.
+        long lease = held.arguments().isEmpty() ? LEAST_LEASE_NANOS : held.argument(0);
         long heldUntil = Select.named(lock, "release").stream()
                 .filter(release -> release.worker().equals(held.worker()) && release.start() >= held.start())
                 .mapToLong(Operation::start)
-                .reduce(Math.min(pause.end(), held.start() + LEAST_LEASE_NANOS), Math::min);
+                .reduce(Math.min(pause.end(), held.start() + lease), Math::min);
         findings.passed(1);
         // An acquire alone proves nothing: a client may return an expired grant when its pause ends.
         Select.named(lock, "held").stream()

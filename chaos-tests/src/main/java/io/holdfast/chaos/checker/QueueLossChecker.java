@@ -24,6 +24,11 @@ final class QueueLossChecker implements Checker {
         }
     }
 
+    /** Returns the time until which a take can lose an item. Over HTTP, it has an argument and outlasts its caller. */
+    private static long lastChance(Operation take) {
+        return take.arguments().isEmpty() ? take.end() : Long.MAX_VALUE;
+    }
+
     private static void check(List<Operation> queue, Operation drain, Findings findings) {
         Set<Long> found = new HashSet<>(drain.result());
         Select.ok(queue, "take").forEach(take -> found.add(take.result(0)));
@@ -34,10 +39,10 @@ final class QueueLossChecker implements Checker {
                 Select.named(queue, "take").stream()
                         .filter(Operation::isUnknown)
                         .toList(),
-                Operation::end));
+                QueueLossChecker::lastChance));
         for (Operation put : Select.ok(queue, "put")) {
             if (!found.contains(put.argument(0))) {
-                excuses.removeIf(take -> take.end() < put.start());
+                excuses.removeIf(take -> lastChance(take) < put.start());
                 findings.require(
                         excuses.poll() != null,
                         "An item is missing, and no take with an unknown outcome explains it.",

@@ -29,7 +29,7 @@ public final class ConfigFile {
         for (NodeHost host : hosts) {
             String name = "n" + (members.size() + 1);
             members.add(new MemberConfig(
-                    name, free(host.clients()), free(host.nodes()), free("127.0.0.1"), folder.resolve(name)));
+                    name, free(host.clients()), free(host.nodes()), free(host.nodes()), folder.resolve(name)));
         }
         return members;
     }

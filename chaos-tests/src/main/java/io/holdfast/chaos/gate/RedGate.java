@@ -18,6 +18,7 @@ import java.util.Optional;
 /**
  * Test of the suite itself: a bug in the nodes or the client, and a run in which a rule must detect it.
  *
+ * @param name begins with {@code http-} if the run needs HTTP callers
  * @param rule the checker that must report a violation
  * @param fault the fault that exposes the bug; empty if it needs none
  */
@@ -50,13 +51,14 @@ public record RedGate(String name, String rule, String workload, String fault, L
             default -> LIMIT;
         };
         return new RunPlan(
-                List.of(workload),
-                fault.isEmpty() ? List.of() : List.of(fault),
-                seed,
-                3,
-                1,
-                Optional.of(duration),
-                Optional.empty());
+                        List.of(workload),
+                        fault.isEmpty() ? List.of() : List.of(fault),
+                        seed,
+                        3,
+                        1,
+                        Optional.of(duration),
+                        Optional.empty())
+                .withHttp(name.startsWith("http-"));
     }
 
     /** Runs with the bug. The gate has passed if the violated rules of the result include its rule. */

@@ -74,6 +74,13 @@ public final class ProxyNetwork implements AutoCloseable {
         return new AdvertisedAddresses(open(CLIENTS, node.name(), node::client), node.raft(), node.http(), fromNodes);
     }
 
+    /** Starts a proxy from the clients to each HTTP port, and returns their URLs with commas between them. */
+    public String openHttp(ClusterConfig config) {
+        return config.members().stream()
+                .map(node -> "http://" + open(CLIENTS, node.name(), node::http))
+                .collect(Collectors.joining(","));
+    }
+
     /** Starts a proxy, and returns its address. */
     Endpoint open(String from, String to, Supplier<Endpoint> target) {
         Endpoint address = new Endpoint(host, FreePorts.next().port());

@@ -7,6 +7,7 @@ import io.holdfast.chaos.checker.Verdict;
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterClients;
 import io.holdfast.chaos.cluster.ClusterFaultException;
+import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
 import io.holdfast.chaos.cluster.Program;
 import io.holdfast.chaos.history.History;
@@ -25,6 +26,7 @@ import io.holdfast.chaos.testbed.Clients;
 import io.holdfast.chaos.testbed.Equipment;
 import io.holdfast.chaos.testbed.Nodes;
 import io.holdfast.chaos.testbed.Testbed;
+import io.holdfast.chaos.workload.HttpSteps;
 import io.holdfast.chaos.workload.PythonProgram;
 import io.holdfast.chaos.workload.WorkloadProgram;
 import io.holdfast.client.HoldfastClient;
@@ -127,6 +129,9 @@ public final class ChaosRun {
                     Optional.of(PythonProgram.prepare(plan.python().get(), folder.resolve("python"), plan.workloads()));
             remarks.add("Python clients run: " + String.join(", ", python.get().workloads()) + ".");
         }
+        if (plan.hasHttp()) {
+            remarks.add("HTTP callers run: " + String.join(", ", HttpSteps.among(plan.workloads())) + ".");
+        }
         Set<Capability> needed = scenario.faultNames().stream()
                 .map(name -> scenario.fault(name).needs())
                 .collect(Collectors.toSet());
@@ -138,7 +143,7 @@ public final class ChaosRun {
                     ? Optional.empty()
                     : Optional.of(new Nodes(
                             equipment.start(
-                                    plan.nodes(), scenario.cluster(), bug.map(PlantedBug::classes), plan.isSecure()),
+                                    plan.nodes(), this::settings, bug.map(PlantedBug::classes), plan.isSecure()),
                             equipment.network(),
                             recorder));
             try {
@@ -148,6 +153,10 @@ public final class ChaosRun {
                 nodes.ifPresent(Nodes::close);
             }
         }
+    }
+
+    private ClusterPlan settings(ClusterPlan cluster) {
+        return scenario.cluster().apply(plan.hasHttp() ? cluster.withSettings("http-api: {enabled: true}\n") : cluster);
     }
 
     private List<String> availableFaults(Equipment equipment) {
@@ -183,7 +192,10 @@ public final class ChaosRun {
             return bug.map(planted -> planted.in(program)).orElse(program);
         };
         Path logs = Files.createDirectories(folder.resolve("logs"));
-        try (Clients clients = new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, python, recorder)) {
+        Optional<String> urls = nodes.filter(own -> plan.hasHttp())
+                .map(own -> equipment.network().openHttp(own.cluster().config()));
+        try (Clients clients =
+                new Clients(addresses, logs, !plan.workloads().isEmpty(), programs, python, urls, recorder)) {
             Testbed bed = new Testbed(nodes, clients, equipment, recorder, prefix, new Random(plan.seed()));
             if (nodes.isEmpty()) {
                 bed.connect().close(); // a wrong address is not a violation
@@ -269,7 +281,11 @@ public final class ChaosRun {
         if (!isViolated) {
             Findings evidence = RunEvidence.of(
                     history, plan.workloads(), !scenario.faultNames().isEmpty());
-            python.ifPresent(program -> RunEvidence.addPython(history, program.workloads(), evidence));
+            python.ifPresent(program ->
+                    RunEvidence.addClients(history, "Python", Clients.PYTHON, program.workloads(), evidence));
+            if (plan.hasHttp()) {
+                RunEvidence.addClients(history, "HTTP", Clients.HTTP, HttpSteps.among(plan.workloads()), evidence);
+            }
             Optional.of(incomplete).filter(reason -> !reason.isEmpty()).ifPresent(evidence::unknown);
             findings.add(evidence);
         }

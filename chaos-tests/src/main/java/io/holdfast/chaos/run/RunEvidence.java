@@ -8,7 +8,6 @@ import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.RunKeys;
 import io.holdfast.chaos.part.Part;
 import io.holdfast.chaos.part.Parts;
-import io.holdfast.chaos.testbed.Clients;
 import io.holdfast.chaos.workload.Workload;
 import java.util.List;
 
@@ -53,14 +52,15 @@ final class RunEvidence implements Part {
         return findings;
     }
 
-    /** Requires calls of Python clients in each of their workloads, because Java's calls alone satisfy all rules. */
-    static void addPython(History history, List<String> workloads, Findings findings) {
+    /** Requires calls of the processes with a prefix in each workload, because Java's alone satisfy all rules. */
+    static void addClients(History history, String sort, String prefix, List<String> workloads, Findings findings) {
         for (String workload : workloads) {
             findings.passed(1);
             if (history.objects(workload).stream()
                     .flatMap(List::stream)
-                    .noneMatch(call -> call.worker().startsWith(Clients.PYTHON) && call.isOk() && !call.is("open"))) {
-                findings.unknown("No call of Python in the workload " + workload + " took effect. Use more --minutes.");
+                    .noneMatch(call -> call.worker().startsWith(prefix) && call.isOk() && !call.is("open"))) {
+                findings.unknown(
+                        "No call of " + sort + " in the workload " + workload + " took effect. Use more --minutes.");
             }
         }
     }

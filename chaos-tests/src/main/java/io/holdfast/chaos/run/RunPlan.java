@@ -3,6 +3,7 @@ package io.holdfast.chaos.run;
 
 import io.holdfast.chaos.fault.Fault;
 import io.holdfast.chaos.part.Parts;
+import io.holdfast.chaos.workload.HttpSteps;
 import io.holdfast.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param against the addresses of a cluster that the user runs; empty if the run starts its own
  * @param isSecure whether the cluster uses TLS and authentication
  * @param python the interpreter of the Python clients; empty if all clients use Java
+ * @param hasHttp whether HTTP callers run beside the Java clients
  * @param think the longest pause of a worker between two steps, in milliseconds; empty for the default
  */
 public record RunPlan(
@@ -29,11 +31,12 @@ public record RunPlan(
         Optional<String> against,
         boolean isSecure,
         Optional<String> python,
+        boolean hasHttp,
         Optional<Integer> think) {
     /** Names of former workloads, with the workloads that they select. */
     private static final Map<String, String> REPLACED = Map.of("cache", "mixed");
 
-    /** Creates the plan of a run without TLS, authentication and Python. */
+    /** Creates the plan of a run without TLS, authentication, Python and HTTP. */
     public RunPlan(
             List<String> workloads,
             List<String> faults,
@@ -42,7 +45,18 @@ public record RunPlan(
             int rounds,
             Optional<Duration> duration,
             Optional<String> against) {
-        this(workloads, faults, seed, nodes, rounds, duration, against, false, Optional.empty(), Optional.empty());
+        this(
+                workloads,
+                faults,
+                seed,
+                nodes,
+                rounds,
+                duration,
+                against,
+                false,
+                Optional.empty(),
+                false,
+                Optional.empty());
     }
 
     /** @throws IllegalArgumentException if a setting is invalid; the message names the valid values */
@@ -57,6 +71,13 @@ public record RunPlan(
         faults.forEach(name -> Parts.named(Fault.class, name));
         if (think.filter(millis -> millis < 2 || millis > 5_000).isPresent()) { // longer pauses look like hangs
             throw new IllegalArgumentException("--think is " + think.get() + ". Use 2 to 5000 milliseconds.");
+        }
+        if (hasHttp && (against.isPresent() || isSecure || python.isPresent())) {
+            throw new IllegalArgumentException("Use --http without --against, --secure and --python.");
+        }
+        if (hasHttp && HttpSteps.among(workloads).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--http needs one of these workloads: " + String.join(", ", HttpSteps.names()) + ".");
         }
         if (nodes != 3 && nodes != 5) {
             throw new IllegalArgumentException("--nodes is " + nodes + ". Use 3 or 5.");
@@ -73,7 +94,12 @@ public record RunPlan(
     }
 
     RunPlan withFaults(List<String> others) {
-        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure, python, think);
+        return new RunPlan(workloads, others, seed, nodes, rounds, duration, against, isSecure, python, hasHttp, think);
+    }
+
+    /** Returns this plan with or without HTTP callers. */
+    public RunPlan withHttp(boolean http) {
+        return new RunPlan(workloads, faults, seed, nodes, rounds, duration, against, isSecure, python, http, think);
     }
 
     /** Returns the command that repeats the run. */
@@ -84,6 +110,7 @@ public record RunPlan(
                 + against.map(addresses -> " --against " + addresses).orElse(" --nodes " + nodes)
                 + (isSecure ? " --secure" : "")
                 + python.map(interpreter -> " --python " + interpreter).orElse("")
+                + (hasHttp ? " --http" : "")
                 + think.map(millis -> " --think " + millis).orElse("")
                 + (workloads.equals(Preset.ALL.workloads()) ? "" : " --workload " + String.join(",", workloads))
                 + (faults.equals(Parts.names(Fault.class))

@@ -30,6 +30,9 @@ public final class Clients implements AutoCloseable {
     /** Beginning of the names of Python processes. */
     public static final String PYTHON = "py";
 
+    /** Beginning of the names of processes with HTTP callers. */
+    public static final String HTTP = "http";
+
     private static final int PROCESSES = 2;
     private static final Duration START_PATIENCE = Duration.ofMinutes(2);
 
@@ -52,6 +55,7 @@ public final class Clients implements AutoCloseable {
     private final int processes;
     private final IntFunction<Program> programs;
     private final Optional<PythonProgram> python;
+    private final Optional<String> urls;
     private final Recorder recorder;
     private final List<ClientProcess> all = new CopyOnWriteArrayList<>();
     private final List<ClientProcess> running = new CopyOnWriteArrayList<>();
@@ -62,6 +66,7 @@ public final class Clients implements AutoCloseable {
      * @param hasWorkloads whether the run needs any process
      * @param programs returns the program of the process with a number
      * @param python replaces the program in all processes but the first, with the same arguments
+     * @param urls makes all processes but the first HTTP callers of these URLs, unless they have their own addresses
      */
     public Clients(
             String addresses,
@@ -69,12 +74,14 @@ public final class Clients implements AutoCloseable {
             boolean hasWorkloads,
             IntFunction<Program> programs,
             Optional<PythonProgram> python,
+            Optional<String> urls,
             Recorder recorder) {
         this.addresses = addresses;
         this.logs = logs;
         this.processes = hasWorkloads ? PROCESSES : 0;
         this.programs = programs;
         this.python = python;
+        this.urls = urls;
         this.recorder = recorder;
     }
 
@@ -98,9 +105,14 @@ public final class Clients implements AutoCloseable {
     public ClientProcess add(String given) {
         int number = all.size() + 1;
         Program program = programs.apply(number);
-        ClientProcess process = python.isPresent() && number > 1
-                ? startPython(given, PYTHON + number, program.arguments())
-                : ClientProcess.start(given, logs, "p" + number, program);
+        ClientProcess process;
+        if (number > 1 && python.isPresent()) {
+            process = startPython(given, PYTHON + number, program.arguments());
+        } else if (number > 1 && urls.isPresent() && given.equals(addresses)) {
+            process = ClientProcess.start(urls.get(), logs, HTTP + number, program);
+        } else {
+            process = ClientProcess.start(given, logs, "p" + number, program);
+        }
         all.add(process);
         running.add(process);
         return process;
@@ -121,9 +133,9 @@ public final class Clients implements AutoCloseable {
         end(process, 0);
     }
 
-    /** Returns a random running process. In a run with Python, it is a Python process. */
+    /** Returns a random running process. In a run with Python or HTTP, it is such a process. */
     public ClientProcess any(Random random) {
-        int first = python.isPresent() ? 1 : 0;
+        int first = python.isPresent() || urls.isPresent() ? 1 : 0;
         return running.get(first + random.nextInt(running.size() - first));
     }
 

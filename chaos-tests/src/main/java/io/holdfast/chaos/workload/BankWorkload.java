@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 
 /** Moves money between the accounts of one bank. {@code SerializableChecker} describes the arguments and results. */
 final class BankWorkload implements Workload {
-    private static final int ACCOUNTS = 3;
+    static final int ACCOUNTS = 3;
 
     /** Amount by which an account may be overdrawn. It is low, so that many conditions are false. */
-    private static final int CREDIT = 5;
+    static final int CREDIT = 5;
 
     /**
      * @param values the number of transfers, and then the accounts

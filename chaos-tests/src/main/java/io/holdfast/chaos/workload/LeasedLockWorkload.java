@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Acquires locks with short leases, and leaves many of the holds to their leases. */
 final class LeasedLockWorkload implements Workload {
-    private static final Duration LEASE = Duration.ofMillis(150);
+    static final Duration LEASE = Duration.ofMillis(150);
 
     private final OpenObjects<SharedRLock> named = new OpenObjects<>(HoldfastClient::rlock);
     private final OpenObjects<SharedRLock> keys =

@@ -52,13 +52,19 @@ record PairedDict(Recorded<SharedDict<String, Long>> recorded) {
      *
      * @param isEven whether it watches only the keys of even elements
      */
-    record WatchId(long number, long after, boolean isEven) {}
+    record WatchId(long number, long after, boolean isEven) {
+
+        /** Returns the values of the note of a delivery. */
+        Long[] delivery(long through, List<Long> events) {
+            List<Long> values = new ArrayList<>(List.of(number, after, isEven ? 1L : 0L, through));
+            values.addAll(events);
+            return values.toArray(Long[]::new);
+        }
+    }
 
     /** Records a delivery, whose events are pairs of a revision and an element. */
     void delivered(WatchId watch, long through, List<Long> events) {
-        List<Long> values = new ArrayList<>(List.of(watch.number(), watch.after(), watch.isEven() ? 1L : 0L, through));
-        values.addAll(events);
-        note("changes", values.toArray(Long[]::new));
+        note("changes", watch.delivery(through, events));
     }
 
     /** Records an observation. It is no call, because it does not prove that a majority serves. */

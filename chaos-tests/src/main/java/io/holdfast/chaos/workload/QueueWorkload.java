@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 /** Moves items through two bounded queues. Consumers take the items of one, and acknowledge those of the other. */
 final class QueueWorkload implements Workload {
 
-    private static final long BOUND = 6;
-    private static final String TAKES = "takes";
-    private static final String DELIVERIES = "deliveries";
+    static final long BOUND = 6;
+    static final String TAKES = "takes";
+    static final String DELIVERIES = "deliveries";
 
     /** Duration of the phases in which the queues fill and drain in turn. */
     private static final long PHASE_NANOS = TimeUnit.SECONDS.toNanos(3);

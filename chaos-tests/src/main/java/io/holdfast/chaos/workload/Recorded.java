@@ -5,6 +5,7 @@ import io.holdfast.chaos.history.HistoryRecord;
 import io.holdfast.chaos.history.RecordType;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.http.UnknownOutcomeException;
 import io.holdfast.client.election.Leadership;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.LeaseLostException;
@@ -93,7 +94,7 @@ record Recorded<T>(T object, String key, Recorder recorder) {
                 || (failure instanceof ResourceExhaustedException full
                         && full.bound().equals("disk.low"));
         recorder.complete(invocation, isRefused ? RecordType.FAIL : RecordType.INFO, List.of(), failure.toString());
-        if (!isRefused && !(failure instanceof SessionLostException)) {
+        if (!isRefused && !(failure instanceof SessionLostException || failure instanceof UnknownOutcomeException)) {
             recorder.note(RunKeys.ERROR, invocation.name(), failure.toString());
         }
     }
@@ -116,6 +117,8 @@ record Recorded<T>(T object, String key, Recorder recorder) {
             return List.of(seen.hash());
         } else if (result instanceof LockHandle handle) {
             return List.of(handle.token(), handle.ticket());
+        } else if (result instanceof HttpHolds.Grant grant) {
+            return grant.numbers();
         } else if (result instanceof Leadership<?> term) {
             return List.of(term.token());
         } else if (result instanceof Delivery<?> delivery) {

@@ -8,7 +8,7 @@ import java.util.List;
 abstract class RegisterWorkload<T> implements Workload {
 
     /** Distance between written values, so that increments do not lead from one to another. */
-    private static final long SPACING = 100;
+    static final long SPACING = 100;
 
     private final OpenObjects<T> registers = new OpenObjects<>(this::open);
 

@@ -10,7 +10,7 @@ import java.util.List;
 /** Contends for the permits of one semaphore. */
 final class SemaphoreWorkload implements Workload {
 
-    private static final int PERMITS = 3;
+    static final int PERMITS = 3;
 
     private final OpenObjects<SharedSemaphore> semaphores =
             new OpenObjects<>((client, name) -> client.semaphore(name, PERMITS));

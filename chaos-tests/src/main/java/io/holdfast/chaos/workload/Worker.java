@@ -9,6 +9,7 @@ import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.errors.SessionLostException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ public final class Worker {
     private static final long EPOCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final WorkloadProgram program;
-    private final HoldfastClient client;
+    private final @Nullable HoldfastClient client;
     private final Workload workload;
     private final Recorder recorder;
     private final Random random;
@@ -30,7 +31,7 @@ public final class Worker {
     private long previousEpoch = epoch;
     private @Nullable Thread interruptible;
 
-    Worker(WorkloadProgram program, HoldfastClient client, Workload workload, Recorder recorder, long seed) {
+    Worker(WorkloadProgram program, @Nullable HoldfastClient client, Workload workload, Recorder recorder, long seed) {
         this.program = program;
         this.client = client;
         this.workload = workload;
@@ -70,7 +71,7 @@ public final class Worker {
     }
 
     HoldfastClient client() {
-        return client;
+        return Objects.requireNonNull(client, "a worker of an HTTP caller has no client");
     }
 
     WorkloadProgram program() {
@@ -84,7 +85,7 @@ public final class Worker {
     /** Opens the object with a name within this workload. */
     <T> Recorded<T> open(String name, BiFunction<HoldfastClient, String, T> factory) {
         String key = key(name);
-        T object = new Recorded<>(client, key, recorder)
+        T object = new Recorded<>(client(), key, recorder)
                 .call("open", opener -> factory.apply(opener, program.prefix() + key));
         return new Recorded<>(object, key, recorder);
     }

@@ -7,6 +7,8 @@ import io.holdfast.chaos.cluster.Program;
 import io.holdfast.chaos.history.HistoryFile;
 import io.holdfast.chaos.history.Recorder;
 import io.holdfast.chaos.history.RunKeys;
+import io.holdfast.chaos.http.HttpCaller;
+import io.holdfast.chaos.http.LossyProxy;
 import io.holdfast.chaos.part.Parts;
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
@@ -24,9 +26,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 
 /**
  * Client process of a run. Each of its clients has one worker for each workload. It halts when its input closes.
+ * If its addresses are URLs, its clients are HTTP callers.
  *
  * <pre>
  * input       effect                                              output
@@ -66,6 +70,7 @@ public final class WorkloadProgram {
     private final int thinkMillis;
     private final AtomicLong unique;
     private final List<HoldfastClient> clients = new CopyOnWriteArrayList<>();
+    private final List<HttpCaller> callers = new CopyOnWriteArrayList<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final AtomicInteger holders = new AtomicInteger();
     private final AtomicLong grants = new AtomicLong();
@@ -118,7 +123,11 @@ public final class WorkloadProgram {
 
     private void work() {
         for (int i = 0; i < CLIENTS; i++) {
-            addClient(name + "." + i);
+            if (addresses.startsWith("http://")) {
+                addCaller(name + "." + i);
+            } else {
+                addClient(name + "." + i);
+            }
         }
         workers.stream()
                 .map(worker -> CompletableFuture.runAsync(
@@ -154,6 +163,20 @@ public final class WorkloadProgram {
         }
     }
 
+    private void addCaller(String callerName) {
+        HttpCaller caller = new HttpCaller(
+                new LossyProxy(addresses, seeds.nextLong()), new Recorder(history, callerName, () -> 0), TTL);
+        callers.add(caller);
+        new Thread(() -> caller.keepSessions(() -> System.out.println("lost")), callerName).start();
+        for (String workload : HttpSteps.among(workloads)) {
+            // A key is reentrant, so two tasks of one session must not have the same owner.
+            for (String task : workload.equals("lock-table") ? List.of("-a", "-b") : List.of("")) {
+                Recorder recorder = new Recorder(history, callerName + "." + workload + task, caller::sessionId);
+                workers.add(new Worker(this, null, new HttpSteps(workload, caller), recorder, seeds.nextLong()));
+            }
+        }
+    }
+
     HoldfastClient connect(String clientName) {
         return ClusterClients.builder(addresses)
                 .clientName(clientName)
@@ -164,8 +187,9 @@ public final class WorkloadProgram {
 
     private void report() {
         while (true) {
-            long allServed = clients.stream()
-                    .mapToLong(client -> history.newestAcknowledged(client.sessionId()))
+            long allServed = LongStream.concat(
+                            clients.stream().mapToLong(client -> history.newestAcknowledged(client.sessionId())),
+                            callers.stream().mapToLong(HttpCaller::servedSince))
                     .min()
                     .orElse(Long.MIN_VALUE);
             System.out.println("status " + history.acknowledged() + " " + history.oldestOpen() + " "
@@ -186,6 +210,10 @@ public final class WorkloadProgram {
                 return grants.get();
             }
             case "take" -> {
+                if (!callers.isEmpty()) {
+                    AbandonedQueue.beginReceive(callers.get(0).session(), prefix, name);
+                    return 0;
+                }
                 return new AbandonedQueue(clients.get(0), prefix, name, new Recorder(history, name, () -> 0))
                         .beginTake();
             }
@@ -198,7 +226,10 @@ public final class WorkloadProgram {
             case "resume" -> resumed.complete(true);
             case "stop" -> stopping = true;
             case "audit" -> new Thread(this::audit, "audit").start();
-            case "close" -> clients.forEach(HoldfastClient::close);
+            case "close" -> {
+                clients.forEach(HoldfastClient::close);
+                callers.forEach(HttpCaller::close);
+            }
             default -> throw new IllegalArgumentException("no such command: " + command);
         }
         return 0;

@@ -81,6 +81,8 @@ class RulesTest {
             lease | lock | 0-14 r run/fault:pause-client(0); 1-1 a held note; 1-6 b acquire | 11-11 b held note | 6-6 b held note
             lease | lock | 0-14 r run/fault:pause-client(0); 1-1 a held note; 6-6 b held note | 5-7 a release | 13-14 a release
             queue-bound | queue | 4-5 r run/fault:kill(0); 6-7 a size(6)=7 | 1-1 b take=4 | 1-1 b take fail
+            queue-loss | queue | 3-4 a put(5); 8-9 a drain | 1-2 b take(1) info | 1-2 b take(1) fail
+            lease | lock | 0-14 r run/fault:pause-client(0); 1-1 a held(4000000000) note | 6-6 b held note | 4-4 b held note
             queue-join | queue | 1-2 a put(5); 3-6 b join | 5-8 c ack(5) | 7-8 c ack(5)
             sequence | list | 1-2 a append(5); 3-4 a append(6) | 5-6 b read=5,6 | 5-6 b read=6,5
             sequence | list | 1-2 a append(5); 3-4 a append(6) | 3-6 b read=5 | 5-6 b read=5

@@ -34,7 +34,7 @@ class RunEvidenceTest {
                 List.of(new Operation(worker, 1, "counter/x", call, List.of(), RecordType.OK, List.of(), 0, 1, "")));
         var findings = RunEvidence.of(history, List.of(), false);
 
-        RunEvidence.addPython(history, List.of("counter"), findings);
+        RunEvidence.addClients(history, "Python", "py", List.of("counter"), findings);
 
         assertThat(findings.verdict()).isEqualTo(expected);
     }
