@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Measures two systems in turn, so that a change in the speed of the machine affects both. */
 record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm, Report report) {
     private static final long IDLE_MILLIS = 10_000;
+    private static final int COMMANDS = 21;
 
     void measure(Load load, long millis) throws IOException {
         List<Pair> quietest = quietest(load, millis);
@@ -78,6 +79,34 @@ record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm
         TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
         report.addIdle(ours.product, ours.usage().since(first), IDLE_MILLIS);
         report.addIdle(theirs.product, theirs.usage().since(second), IDLE_MILLIS);
+    }
+
+    /** Measures processes that write one entry. They would count as other programs, so that share is left out. */
+    void measureCommandLines() throws IOException, InterruptedException {
+        List<String> ourCommand = ours.product.commandLine(ours.layout);
+        List<String> theirCommand = theirs.product.commandLine(theirs.layout);
+        if (ourCommand.isEmpty() || theirCommand.isEmpty()) {
+            report.note("The command lines are left out: one of them is not on the PATH");
+            return;
+        }
+        List<Double> first = new ArrayList<>();
+        List<Double> second = new ArrayList<>();
+        for (int i = 0; i < COMMANDS; i++) {
+            first.add(ColdRun.time(ours, ourCommand));
+            second.add(ColdRun.time(theirs, theirCommand));
+        }
+        String name = ourCommand.get(0) + ", " + theirCommand.get(0);
+        report.add(new Comparison(theirs.product, name, true, first, second, 0, isWarm));
+    }
+
+    void notePeakMemory() throws IOException {
+        for (Deployment cluster : List.of(ours, theirs)) {
+            long peak = 0;
+            for (int node = 0; node < cluster.product.nodes; node++) {
+                peak = Math.max(peak, Usage.peakMebibytes(cluster.pid(node)));
+            }
+            report.note(cluster.product + ": the largest node had at most " + peak + " MiB resident");
+        }
     }
 
     /** Measures a fault. Its processes change, so the share of other programs is that of the second before. */

@@ -121,18 +121,23 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
             return;
         }
         if (cluster.product == Product.HOLDFAST) {
-            time(List.of(command.get(0), "prepare")); // as `up` does; the launcher has its own class path and archive
+            time(
+                    cluster,
+                    List.of(
+                            command.get(0),
+                            "prepare")); // as `up` does; the launcher has its own class path and archive
         }
         cluster.start();
         List<Double> times = new ArrayList<>();
         for (int i = 0; i < COMMANDS; i++) {
-            times.add(time(command));
+            times.add(time(cluster, command));
             report.add(cluster.product, "command line", times.get(i));
         }
         figures.addCost("one call of the command line", cluster.product, Comparison.median(times), "ms");
     }
 
-    private double time(List<String> command) throws IOException, InterruptedException {
+    /** Runs a command to its end, and returns its milliseconds. */
+    static double time(Deployment cluster, List<String> command) throws IOException, InterruptedException {
         Path log = cluster.layout.folder().resolve("client.log");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)

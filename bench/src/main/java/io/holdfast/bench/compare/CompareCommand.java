@@ -42,8 +42,9 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--peers",
             split = ",",
             paramLabel = "NAME",
-            description = "The other systems. The names tls and auth select Holdfast with these features, before"
-                    + " another checkout, and base a simpler operation on the same cluster.")
+            description = "The other systems. The names tls, auth and http select Holdfast with these features,"
+                    + " before another checkout, and base a simpler operation on the same cluster."
+                    + " With gateway, etcd and Holdfast both serve HTTP.")
     private Set<Product> peers = EnumSet.range(Product.ZOOKEEPER, Product.JGROUPS);
 
     @Option(names = "--ops", split = ",", paramLabel = "NAME", description = "The operations.")
@@ -158,7 +159,7 @@ public final class CompareCommand implements Callable<Integer> {
             return true;
         }
         report.note(peer + ": " + peer.setup);
-        try (Deployment ours = new Deployment(Product.HOLDFAST, folder);
+        try (Deployment ours = new Deployment(peer == Product.GATEWAY ? Product.HTTP : Product.HOLDFAST, folder);
                 Deployment theirs = new Deployment(peer, folder)) {
             if (peer == Product.BASE) {
                 List<Load> both = loads.stream()
@@ -185,6 +186,10 @@ public final class CompareCommand implements Callable<Integer> {
     private void measure(Alternation turns, List<Load> loads) throws IOException, InterruptedException {
         for (Load load : loads) {
             turns.measure(load, windowMillis);
+        }
+        if (turns.ours().product == Product.HTTP) {
+            turns.measureCommandLines();
+            turns.notePeakMemory();
         }
         if (!isQuick && !turns.hasOneCluster()) {
             turns.measureIdle();

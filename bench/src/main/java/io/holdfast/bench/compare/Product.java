@@ -107,6 +107,18 @@ enum Product {
         }
     },
 
+    HTTP("compare.HttpDriver", 3, "Holdfast through its HTTP API") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            return HOLDFAST.node(at, node);
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return HOLDFAST.isReady(at, node);
+        }
+    },
+
     ZOOKEEPER("zookeeper.ZooKeeperDriver", 3, "three nodes, synced; a read is sync and get, without a quorum") {
         @Override
         ProcessBuilder node(Layout at, int node) throws IOException {
@@ -162,6 +174,17 @@ enum Product {
         @Override
         boolean leads(Layout at, int node) {
             return at.get(node, 0, "/metrics").contains("\netcd_server_is_leader 1");
+        }
+    },
+    GATEWAY("compare.HttpDriver", 3, "the JSON gateway of three etcd nodes, against the HTTP API") {
+        @Override
+        ProcessBuilder node(Layout at, int node) throws IOException {
+            return ETCD.node(at, node);
+        }
+
+        @Override
+        boolean isReady(Layout at, int node) {
+            return ETCD.isReady(at, node);
         }
     },
     HAZELCAST("hazelcast.HazelcastDriver", 3, "three nodes, in memory; queues are not linearizable") {
@@ -223,7 +246,7 @@ enum Product {
 
     /** Returns whether the product is Holdfast, with any settings. */
     boolean isHoldfast() {
-        return this == HOLDFAST || this == TLS || this == AUTH || this == BEFORE || this == BASE;
+        return this == HOLDFAST || this == TLS || this == AUTH || this == BEFORE || this == BASE || this == HTTP;
     }
 
     /** Returns whether a node is the leader. Always false if the comparison cannot find that out. */
@@ -250,6 +273,7 @@ enum Product {
             case HAZELCAST ->
                 Set.of(LOCK, SEMAPHORE, ADD, PUT, READ, QUEUE, BULK, CONTENDED).contains(operation);
             case REDIS -> operation == KEYED || HAZELCAST.supports(operation);
+            case HTTP, GATEWAY -> operation == PUT || operation == READ;
             case JGROUPS -> operation == ADD;
         };
     }
@@ -257,7 +281,7 @@ enum Product {
     /** Returns why the product cannot run on this machine; empty if it can. */
     Optional<String> missing() {
         return switch (this) {
-            case ETCD -> missing("etcd", "etcd-server");
+            case ETCD, GATEWAY -> missing("etcd", "etcd-server");
             case REDIS -> missing("redis-server", "redis-server");
             case BEFORE ->
                 Files.exists(before().resolve("target/built-by-holdfast"))
@@ -279,7 +303,20 @@ enum Product {
                         "red",
                         "--endpoints",
                         at.clientAddresses());
-            case ETCD ->
+            case HTTP ->
+                missing("curl", "curl").isPresent()
+                        ? List.of()
+                        : List.of(
+                                "curl",
+                                "-fsS",
+                                "--noproxy",
+                                "*",
+                                "http://" + at.address(0, 2) + "/v1/dict/put",
+                                "-H",
+                                "Content-Type: application/json",
+                                "-d",
+                                "{\"name\":\"settings\",\"create\":{},\"key\":\"colour\",\"value\":\"red\"}");
+            case ETCD, GATEWAY ->
                 missing("etcdctl", "etcd-client").isPresent()
                         ? List.of()
                         : List.of("etcdctl", "put", "colour", "red", "--endpoints", at.clientAddresses());
@@ -300,7 +337,12 @@ enum Product {
     }
 
     ProcessBuilder driver(Layout at) {
-        return java("io.holdfast.bench." + driver, nodes == 1 ? at.address(0, 0) : at.clientAddresses());
+        String main = "io.holdfast.bench." + driver;
+        return switch (this) {
+            case HTTP -> java(main, "holdfast", Layout.each(",", node -> at.address(node, 2)));
+            case GATEWAY -> HTTP.java(main, "etcd", at.clientAddresses());
+            default -> java(main, nodes == 1 ? at.address(0, 0) : at.clientAddresses());
+        };
     }
 
     /** Returns the command of a JVM with the class path of this product. The working folder must be the checkout. */
