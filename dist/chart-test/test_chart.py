@@ -59,6 +59,17 @@ def test_empty_maps_and_a_registry_with_a_port_are_accepted():
     assert objects["StatefulSet", "holdfast"]["spec"]["template"]["spec"]["containers"][0]["image"] == "r:5000/h:v1"
 
 
+def test_http_api_is_offered_only_on_request():
+    def offer(values):
+        objects = render(values)
+        config = yaml.safe_load(objects["ConfigMap", "holdfast"]["data"]["holdfast.yaml"])
+        return [port["port"] for port in objects["Service", "holdfast"]["spec"]["ports"]], config.get("http-api")
+
+    hosts = "holdfast, holdfast.default, holdfast.default.svc, holdfast.default.svc.cluster.local"
+    assert offer("insecure=true") == ([4501], None)
+    assert offer("insecure=true,service.http=true") == ([4501, 4701], {"enabled": True, "hosts": hosts})
+
+
 def test_growth_changes_neither_pods_nor_certificates():
     three, five = (render(f"tls.issuerRef.name=ca,replicas={count}") for count in (3, 5))
     five["StatefulSet", "holdfast"]["spec"]["replicas"] = 3

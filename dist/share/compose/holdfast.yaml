@@ -2,6 +2,8 @@
 cluster: holdfast
 insecure: true
 logging: {format: json}
+# With true, the ports 4701 to 4703 also offer all data (docs/http.md).
+http-api: {enabled: false}
 nodes:
   n1:
     client: {listen: 0.0.0.0:4501, advertise: n1:4501}

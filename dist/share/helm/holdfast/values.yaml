@@ -58,6 +58,8 @@ storage:
 # Service for clients.
 service:
   type: ClusterIP
+  # Turns the HTTP API on, and offers it at port 4701. That port also has the metrics and the console.
+  http: false
   annotations: {}
 
 # DNS domain of the Kubernetes cluster. It is part of the stored addresses, so it must not change after the install.

@@ -95,6 +95,11 @@ The chart of 0.3 has the version 8, and no annotation.
 {{- with include "holdfast.heldVersion" . -}}
 {{- $_ := set $settings "max-version" (int .) -}}
 {{- end -}}
+{{- if .Values.service.http -}}
+{{- $host := include "holdfast.clientHost" . -}}
+{{- $hosts := list (include "holdfast.name" .) (trimSuffix ".svc" $host) $host (print $host "." .Values.clusterDomain) -}}
+{{- $_ := set $settings "http-api" (dict "enabled" true "hosts" (join ", " $hosts)) -}}
+{{- end -}}
 {{- $settings = mergeOverwrite $settings (.Values.config | default dict) -}}
 {{- /* The default of the chart's own image is left out, so that dropping it later restarts no pod. */ -}}
 {{- $isOwnImage := eq (.Values.image.tag | default .Chart.AppVersion) .Chart.AppVersion -}}

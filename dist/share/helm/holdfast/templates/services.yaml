@@ -26,3 +26,6 @@ spec:
   ports:
     # Not grpc: a proxy that ends HTTP/2 passes no relay on.
     - {name: client, port: 4501, targetPort: client, appProtocol: tcp}
+    {{- if .Values.service.http }}
+    - {name: http, port: 4701, targetPort: http, appProtocol: tcp}
+    {{- end }}
