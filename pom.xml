@@ -89,6 +89,8 @@
     <!-- The two generations of Spring and ShedLock that the modules work with -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring-6.version>6.2.19</spring-6.version>
+    <spring-7.version>7.1.1</spring-7.version>
     <spring-integration-6.version>6.5.10</spring-integration-6.version>
     <spring-integration-7.version>7.2.1</spring-integration-7.version>
     <shedlock-6.version>6.6.1</shedlock-6.version>

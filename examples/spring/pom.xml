@@ -13,7 +13,7 @@
 
   <artifactId>holdfast-spring-example</artifactId>
   <name>Holdfast: Spring example</name>
-  <description>An application of Spring Boot with a scheduled job and a leader</description>
+  <description>Applications of Spring Boot: a scheduled job and a leader, and a counter on embedded members</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -56,6 +56,19 @@
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
     </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>

@@ -13,7 +13,7 @@
 
   <artifactId>holdfast-spring-boot-starter</artifactId>
   <name>Holdfast: Spring Boot starter</name>
-  <description>A client bean with health and metrics, for Spring Boot 3.5 and 4; optional</description>
+  <description>A client bean with health and metrics, and locks for methods, for Spring Boot 3.5 and 4; optional</description>
 
   <properties>
     <!-- The classes of Spring have annotations whose libraries are optional. -->
@@ -41,6 +41,23 @@
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-spring-integration</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-embedded</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>${spring-6.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

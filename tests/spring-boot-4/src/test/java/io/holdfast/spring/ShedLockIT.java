@@ -5,22 +5,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.embedded.HoldfastNode;
 import io.holdfast.shedlock.HoldfastLockProvider;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.ConfigurableApplicationContext;
 
-/** Runs the tests of ShedLock for its providers. */
+/** Runs the tests of ShedLock for its providers, on the embedded node of an application. */
 @Timeout(120)
 class ShedLockIT extends AbstractExtensibleLockProviderIntegrationTest {
+    private static ConfigurableApplicationContext application;
+
+    private final HoldfastClient client = application.getBean(HoldfastClient.class);
     private final String name = Cluster.name();
-    private final HoldfastLockProvider provider = new HoldfastLockProvider(Cluster.CLIENT, name);
-    private final SharedDict<String, String> holders = Cluster.CLIENT.dict(name, String.class, String.class);
+    private final HoldfastLockProvider provider = new HoldfastLockProvider(client, name);
+    private final SharedDict<String, String> holders = client.dict(name, String.class, String.class);
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        application = EmbeddedNodeIT.Application.start("holdfast.node.directory=" + folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+    }
 
     @Override
     protected ExtensibleLockProvider getLockProvider() {
@@ -73,7 +92,8 @@ class ShedLockIT extends AbstractExtensibleLockProviderIntegrationTest {
 
     @Test
     void lockAtLeastFor_outlastsTheClient() {
-        try (HoldfastClient other = Cluster.NODES.connect()) {
+        try (HoldfastClient other =
+                application.getBean(HoldfastNode.class).client().connect()) {
             new HoldfastLockProvider(other, name)
                     .lock(lockConfig("job", Duration.ofHours(2), Duration.ofHours(1)))
                     .orElseThrow()

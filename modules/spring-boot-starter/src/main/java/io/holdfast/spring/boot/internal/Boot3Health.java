@@ -3,6 +3,7 @@ package io.holdfast.spring.boot.internal;
 
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
+import java.util.Optional;
 import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -18,11 +19,12 @@ final class Boot3Health {
     @Bean
     @ConditionalOnEnabledHealthIndicator("holdfast")
     @ConditionalOnMissingBean(name = "holdfastHealthIndicator")
-    HealthIndicator holdfastHealthIndicator(HoldfastClient client) {
+    HealthIndicator holdfastHealthIndicator(HoldfastClient client, Optional<OwnNode> node) {
         return () -> {
             ConnectionState state = client.state();
-            return (state == ConnectionState.CONNECTED ? Health.up() : Health.down())
-                    .withDetail("state", state)
+            Health.Builder health = state == ConnectionState.CONNECTED ? Health.up() : Health.down();
+            node.flatMap(OwnNode::failure).ifPresent(failure -> health.down().withDetail("node", failure));
+            return health.withDetail("state", state)
                     .withDetail("session", client.sessionId())
                     .build();
         };

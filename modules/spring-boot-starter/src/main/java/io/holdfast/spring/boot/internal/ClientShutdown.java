@@ -25,7 +25,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Closes the client beans in place of Spring, after all other beans and the tasks of their executors.
+ * Closes the client beans in place of Spring, after all other beans and the tasks of their executors, and then
+ * the nodes.
  *
  * <p>Spring destroys beans in the reverse order of their creation, and creates this post-processor before all ordinary
  * beans. Dependencies between beans cannot express this order, because a client may itself depend on an executor.
@@ -36,6 +37,7 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
     private final Set<String> singletons = ConcurrentHashMap.newKeySet();
     private final Set<String> takenOver = ConcurrentHashMap.newKeySet();
     private final List<HoldfastClient> clients = new CopyOnWriteArrayList<>();
+    private final List<AutoCloseable> nodes = new CopyOnWriteArrayList<>();
     private final Map<String, ExecutorService> executors = new ConcurrentHashMap<>();
 
     /** Threads that run a task of an executor without a pool, and the names of these beans. */
@@ -52,8 +54,9 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
     public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String name) {
         if (definition.isSingleton()) {
             singletons.add(name);
-            // An empty name means that the application closes this client itself.
-            if (type == HoldfastClient.class && !"".equals(definition.getDestroyMethodName())) {
+            boolean isOurs = type == HoldfastClient.class || type.getName().equals(OwnNode.CLASS_NAME);
+            // An empty name means that the application closes this bean itself.
+            if (isOurs && !"".equals(definition.getDestroyMethodName())) {
                 definition.setDestroyMethodName("");
                 takenOver.add(name);
             }
@@ -64,6 +67,8 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof HoldfastClient client && takenOver.contains(name)) {
             clients.add(client);
+        } else if (bean instanceof AutoCloseable node && takenOver.contains(name)) {
+            nodes.add(node);
         } else if (bean instanceof HoldfastProperties properties) {
             timeout = properties.shutdownTimeout();
         } else if (singletons.contains(name)) {
@@ -117,13 +122,16 @@ final class ClientShutdown implements MergedBeanDefinitionPostProcessor, Priorit
     }
 
     @Override
-    public void destroy() {
+    public void destroy() throws Exception {
         try {
             awaitTasks();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             clients.forEach(HoldfastClient::close);
+            for (AutoCloseable node : nodes) {
+                node.close();
+            }
         }
     }
 

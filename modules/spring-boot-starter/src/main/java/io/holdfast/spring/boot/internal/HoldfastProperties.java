@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Properties of the client. A misspelled one stops the application, because it may be a credential or a TLS setting.
@@ -33,9 +35,11 @@ import org.springframework.boot.convert.DurationUnit;
  * @param ssl TLS settings.
  * @param lockRegistry Name of the lock table of the LockRegistry bean.
  * @param shedlock Name of the dict of the LockProvider bean.
- * @param lazy Set to true to start without the cluster. The client then connects in the background.
+ * @param lazy Set to true to start without the cluster. The client then connects in the background. An application
+ *     with a member of a cluster does so by default.
  * @param shutdownTimeout Time for which the client stays open for tasks that outlive the shutdown of their executors. A
  *     number without a unit means seconds.
+ * @param node Node in this application.
  */
 @ConfigurationProperties(prefix = "holdfast", ignoreUnknownFields = false)
 public record HoldfastProperties(
@@ -65,7 +69,9 @@ public record HoldfastProperties(
         @DefaultValue("false") boolean lazy,
 
         @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
-        Duration shutdownTimeout) {
+        Duration shutdownTimeout,
+
+        @DefaultValue Node node) {
     /**
      * TLS settings.
      *
@@ -73,6 +79,36 @@ public record HoldfastProperties(
      * @param bundle Name of the SSL bundle with the authorities, and optionally the certificate of this client.
      */
     public record Ssl(@Nullable Boolean enabled, @Nullable String bundle) {}
+
+    /**
+     * Node in this application.
+     *
+     * @param directory Data directory of a node in this application. Without peers, it is a single node.
+     * @param config Path of the cluster's holdfast.yaml, instead of a directory and peers.
+     * @param name Name of this member in the file or among the peers.
+     * @param peers Addresses of all members by name, including this one. Each has client, raft and http, as host:port.
+     * @param settings Further keys of holdfast.yaml with their values, such as sessions.max-ttl.
+     * @param memory Memory budget of the node, such as 1GB. The default is 512MB.
+     */
+    public record Node(
+            @Nullable String directory,
+            @Nullable String config,
+            @Nullable String name,
+            @DefaultValue Map<String, Peer> peers,
+            @DefaultValue Map<String, String> settings,
+            @Nullable DataSize memory) {}
+
+    /**
+     * Addresses of a member, as host:port.
+     *
+     * @param client Address for clients.
+     * @param raft Address for the other members.
+     * @param http Address of the console and the HTTP API.
+     */
+    public record Peer(
+            @Nullable String client,
+            @Nullable String raft,
+            @Nullable String http) {}
 
     /** Applies the properties, except those of TLS. An empty text counts as absent. */
     void applyTo(HoldfastClientBuilder builder) {
