@@ -2,6 +2,7 @@
 package io.holdfast.server.api;
 
 import io.holdfast.protocol.v1.Refusal;
+import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.server.access.LoginException;
 import io.holdfast.statemachine.core.RequestKeys;
 import java.util.HashMap;
@@ -92,7 +93,9 @@ final class ApiError extends RuntimeException {
         };
         ApiError error = new ApiError(status, refusal.getCode().name(), refusal.getDetail());
         refusal.getAllFields().forEach((field, value) -> error.with(field.getName(), JsonForm.write(field, value)));
-        return error;
+        return refusal.getCode() == RefusalCode.NO_SUCH_OBJECT
+                ? error.with("detail", refusal.getDetail() + " A command with the field 'create' creates its object.")
+                : error;
     }
 
     /** Returns the error for any failure of a request. Logs an unexpected one. */

@@ -11,6 +11,7 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Comparison;
 import io.holdfast.protocol.v1.Guard;
 import io.holdfast.protocol.v1.OptionsProto;
 import io.holdfast.protocol.v1.Parameters;
@@ -19,6 +20,7 @@ import io.holdfast.protocol.v1.TransactionCondition;
 import io.holdfast.protocol.v1.TransactionStep;
 import io.holdfast.server.json.Fields;
 import io.holdfast.server.json.ValueReader;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -84,7 +86,7 @@ final class RequestReader {
                     throw ApiError.invalid("create", "it needs a name");
                 }
                 Parameters.Builder parameters = command.getOpeningBuilder();
-                parameters.setField(kind, element(parameters, kind, json.take("create"), "create"));
+                parameters.setField(kind, element(parameters, kind, withDefaults(kind, json.take("create")), "create"));
             }
             field(command, Command.getDescriptor().findFieldByNumber(Command.RETAIN_RESULTS_FIELD_NUMBER), json, "");
         }
@@ -93,7 +95,30 @@ final class RequestReader {
         return request.build();
     }
 
+    /** Completes parameters, so that a Value is a counter from 0, and a limiter may use its permits at once. */
+    private static @Nullable Object withDefaults(FieldDescriptor kind, @Nullable Object json) {
+        if (!(json instanceof Map<?, ?> given)) {
+            return json;
+        }
+        Map<Object, Object> all = new LinkedHashMap<>();
+        if (kind.getName().equals("value") && !given.containsKey("typecode")) {
+            all.putAll(Map.of("typecode", "q", "initial", 0));
+        }
+        Object permits = given.get("permits");
+        if (permits != null && kind.getMessageType().findFieldByName("burst") != null) {
+            all.put("burst", permits);
+        }
+        all.putAll(given);
+        return all;
+    }
+
     private Message.Builder request(Route route, Fields json, String path) {
+        if (json.has("guards") && !isGiven(json, "guards")) { // an unset variable must not remove the fence
+            throw ApiError.invalid(path + "guards", "it is null; send a list of holds, or omit the field");
+        }
+        if (route.path().startsWith("lock-table/") && !route.actsOnHold() && !isGiven(json, "key")) {
+            throw ApiError.invalid(path + "key", "the field is missing");
+        }
         Message.Builder request = route.isCommand() ? Command.newBuilder() : Query.newBuilder();
         if (needsSession(route.outer()) || needsSession(route.operation())) {
             requireSession(ApiRequest.SESSION, route.path());
@@ -177,9 +202,11 @@ final class RequestReader {
 
     /** Returns whether an operation needs the field. Without an index, a call would silently use the first element. */
     static boolean isRequired(FieldDescriptor field) {
+        if (field.isRepeated()) {
+            return field.getName().equals("values") || field.getName().equals("ids");
+        }
         return (JsonForm.of(field).type() == JsonForm.Type.VALUE
                         || field.getName().equals("index"))
-                && !field.isRepeated()
                 && field.getContainingOneof() == null;
     }
 
@@ -254,6 +281,9 @@ final class RequestReader {
             Message.Builder flat = message instanceof TransactionCondition.Builder test && !isGiven(json, "held")
                     ? test.getComparisonBuilder()
                     : message;
+            if (flat instanceof Comparison.Builder && !isGiven(json, "query")) {
+                throw ApiError.invalid(path, "it needs 'held' or 'query'");
+            }
             flat.getDescriptorForType().getFields().forEach(each -> field(flat, each, json, prefix));
         }
         requireAllTaken(json, prefix);

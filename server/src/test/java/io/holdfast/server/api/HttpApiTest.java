@@ -55,14 +55,14 @@ class HttpApiTest {
         api.post("queue/put", "{'name':'q','create':{},'values':['job']}").ok();
         assertThat(api.post("queue/get", "{'name':'q'}").get("items/0/value")).isEqualTo("job");
         assertThat(api.post("queue/get", "{'name':'q'}").error()).isEqualTo("409 TIMED_OUT");
-        String reserve = "{'name':'r','create':{'permits':1,'period':'1h','burst':1}}";
+        String reserve = "{'name':'r','create':{'permits':1,'period':'1h'}}";
         assertThat(api.post("rate-limiter/reserve", reserve).get("reserved")).isEqualTo("true");
         assertThat(api.post("rate-limiter/reserve", reserve).get("reserved")).isEqualTo("false");
     }
 
     @Test
     void key_takesEffectOnce_alsoAfterADeletion() throws IOException {
-        String add = "{'name':'counter','create':{'typecode':'q','initial':0},'delta':1}";
+        String add = "{'name':'counter','create':{},'delta':1}";
         Answer first = api.key("add").post("value/add-and-get", add);
         assertThat(api.post("value/add-and-get", add).get("value")).isEqualTo("2");
         api.post("objects/delete", "{'name':'counter'}").ok();

@@ -71,6 +71,10 @@ class RequestReaderTest {
         refused("dict/put", "{'name':'d','key':1,'value':1,'ttl':5}", "ttl");
         refused("dict/put", "{'name':'d','name':'e'}", "body");
         refused("dict/get", "{'name':'\\ud800','key':1}", "name");
+        refused("event/set", "{'name':'e','guards':null}", "guards");
+        refused("lock-table/acquire", "{'name':'t','lease':'1s'}", "key");
+        refused("queue/put", "{'name':'q'}", "values");
+        refused("transaction", "{'conditions':[{'held':null}]}", "conditions[0]");
         refused("list/get", "{'name':'l','index':1.5}", "index");
         refused("objects/open", "{'name':'o','parameters':{'dict':{},'set':{}}}", "parameters.set");
         refused("transaction", "{'then':[{'op':'queue/put','name':'q','values':[1,{'$x':1}]}]}", "then[0].values[1]");
