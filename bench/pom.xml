@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
+      <artifactId>holdfast-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId>
       <artifactId>holdfast-chaos-tests</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -3,6 +3,7 @@ package io.holdfast.bench;
 
 import io.holdfast.bench.compare.CompareCommand;
 import io.holdfast.bench.compare.CostCommand;
+import io.holdfast.bench.compare.EmbeddedCommand;
 import io.holdfast.bench.compare.IdleCommand;
 import io.holdfast.bench.compare.RestartsCommand;
 import io.holdfast.bench.entries.EntriesCommand;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
             CostCommand.class,
             IdleCommand.class,
             RestartsCommand.class,
+            EmbeddedCommand.class,
             GrowthCommand.class,
             FailoverCommand.class,
             SoakCommand.class,
