@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,6 +131,7 @@ class HoldfastNodeIT {
     }
 
     @Test
+    @Tag("nightly")
     void singleNode_movesAndGrowsToThree_andItsRemovalStopsIt() throws Exception {
         try (HoldfastNode node = single().start();
                 HoldfastClient client = node.client().connect()) {

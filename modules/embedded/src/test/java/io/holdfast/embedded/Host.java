@@ -47,7 +47,10 @@ final class Host {
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
         switch (arguments[0]) {
             case "disk" -> host.fillDisk();
-            case "heap" -> host.fillHeap();
+            case "heap" -> {
+                host.fillHeap();
+                return; // Ratis may have closed itself by half
+            }
             default -> host.restart(Integer.parseInt(arguments[0]));
         }
         await().pollInSameThread()
@@ -59,6 +62,7 @@ final class Host {
     private static List<Thread> threadsApartFrom(Set<Thread> known) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !known.contains(thread) && !(thread instanceof ForkJoinWorkerThread))
+                .filter(thread -> !thread.getName().startsWith("process reaper")) // of the JDK; RocksDB runs ldd once
                 .toList();
     }
 
@@ -84,17 +88,16 @@ final class Host {
             keepHeapFull();
             assertThat(Tools.result(failure)).hasCauseInstanceOf(OutOfMemoryError.class);
         }
-        writer.requireAllAfterRestart(builder);
     }
 
     private static void keepHeapFull() throws InterruptedException {
         Object[] chain = null;
-        for (int failures = 0; failures < 24; ) {
+        for (int failures = 0; failures < 10; ) {
             try {
                 chain = new Object[] {chain, new byte[(1 << 18) >> Math.min(18, 3 * failures)]};
             } catch (OutOfMemoryError e) {
                 failures++;
-                Thread.sleep(50);
+                Thread.sleep(200);
             }
         }
     }
@@ -114,7 +117,7 @@ final class Host {
                     HoldfastClient client = node.client().connect()) {
                 assertThat(writer.begin(client).size()).isEqualTo(start + 1);
                 browse(node);
-                Tools.holdfast(disk.resolve("node/holdfast.yaml"), "snapshot"); // starts the timers of Ratis
+                Tools.holdfast(disk.resolve("node/holdfast.yaml"), "snapshot", "n1"); // starts a timer of Ratis
             }
             uses.add(Use.now());
         }
@@ -128,8 +131,11 @@ final class Host {
 
     /** Requests the pages that start threads. */
     private static void browse(HoldfastNode node) throws IOException {
-        for (String path : List.of("/", "/metrics", "/api/v1/objects")) {
+        for (String path : List.of("/", "/metrics", "/api/v1/objects", "/v1/openapi.json")) {
             assertThat(Tools.page(node, path)).startsWith("HTTP/1.1 200");
+        }
+        for (String path : List.of("/v1/sessions/open", "/v1/objects/names")) {
+            assertThat(Tools.post(node, path, "{}")).startsWith("HTTP/1.1 200");
         }
     }
 

@@ -4,6 +4,7 @@ package io.holdfast.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.client.HoldfastClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,11 @@ class HostIT {
     @Tag("nightly")
     void fullHeap_stopsOnlyTheNode() throws Exception {
         run(List.of(), "heap");
+
+        try (HoldfastNode node = HoldfastNode.single(folder.resolve("disk/node"));
+                HoldfastClient client = node.client().connect()) {
+            assertThat(client.dict("entries").size()).isOne();
+        }
     }
 
     @Test
@@ -59,8 +65,9 @@ class HostIT {
         List<String> command = new ArrayList<>(wrapper);
         // With a heap that is resident from the start, only native memory can grow.
         command.addAll(Tools.java(
-                "-Xms256m",
-                "-Xmx256m",
+                "-Xms160m",
+                "-Xmx160m",
+                "-XX:+UseSerialGC",
                 "-XX:+AlwaysPreTouch",
                 "-Djava.io.tmpdir=" + temporary,
                 Host.class.getName(),

@@ -37,11 +37,22 @@ final class Tools {
     }
 
     static String page(HoldfastNode node, String path) throws IOException {
+        return request(node, "GET " + path, "\r\n");
+    }
+
+    static String post(HoldfastNode node, String path, String json) throws IOException {
+        return request(
+                node,
+                "POST " + path,
+                "Content-Type: application/json\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
+    }
+
+    private static String request(HoldfastNode node, String line, String rest) throws IOException {
         URI console = node.console();
         try (Socket socket = new Socket(console.getHost(), console.getPort())) { // the JDK's clients have threads
             socket.setSoTimeout((int) PATIENCE.toMillis());
             socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.0\r\nHost: " + console.getAuthority() + "\r\n\r\n")
+                    .write((line + " HTTP/1.0\r\nHost: " + console.getAuthority() + "\r\n" + rest)
                             .getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -172,14 +172,21 @@ public final class HostAddresses {
     }
 
     private void follow(String host, Name name) {
-        do {
-            try {
-                found(name, List.of(resolver.addresses(host)));
-            } catch (IOException | RuntimeException e) {
-                failed(name, e);
+        try {
+            do {
+                try {
+                    found(name, List.of(resolver.addresses(host)));
+                } catch (IOException | RuntimeException e) {
+                    failed(name, e);
+                }
+                Uninterruptibles.sleepUninterruptibly(pause);
+            } while (isInUse(host, name));
+        } catch (Error e) { // an application may survive a full heap, and start another node
+            synchronized (this) {
+                name.hasThread = false;
             }
-            Uninterruptibles.sleepUninterruptibly(pause);
-        } while (isInUse(host, name));
+            throw e;
+        }
     }
 
     private void found(Name name, List<InetAddress> addresses) {

@@ -99,6 +99,9 @@ public final class Housekeeper implements AutoCloseable {
         }
         noteMembership.run();
         watchdog.check();
+        if (!raft.isAlive()) {
+            return; // a node in an application closes on another thread
+        }
         raft.watchFollowers();
         raft.snapshots().deleteAbandonedInstalls();
         disk.check();

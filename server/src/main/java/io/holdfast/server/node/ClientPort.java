@@ -15,6 +15,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.gateway.connection.ConnectionReserve;
 import io.holdfast.server.gateway.stream.ClusterDirectory;
+import io.holdfast.server.gateway.stream.FatalErrors;
 import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.metrics.LimitMetrics;
 import java.io.IOException;
@@ -43,8 +44,11 @@ final class ClientPort implements AutoCloseable {
             Logger.getLogger("io.grpc.internal.SerializeReentrantCallsDirectExecutor");
 
     static {
-        CALL_FAILURES.setFilter(event -> !(event.getThrown() instanceof StatusRuntimeException failure
-                && failure.getCause() instanceof InvalidProtocolBufferException));
+        CALL_FAILURES.setFilter(event -> {
+            FatalErrors.report(event.getThrown());
+            return !(event.getThrown() instanceof StatusRuntimeException failure
+                    && failure.getCause() instanceof InvalidProtocolBufferException);
+        });
     }
 
     private final Endpoint address;

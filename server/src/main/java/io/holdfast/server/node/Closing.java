@@ -11,9 +11,9 @@ final class Closing {
     private static final Logger LOG = LoggerFactory.getLogger(Closing.class);
 
     /** Attempts of a step while the heap is full. The program that has filled it often frees it soon. */
-    private static final int ATTEMPTS = 100;
+    private static final int ATTEMPTS = 120;
 
-    private static final long PAUSE_NANOS = 100_000_000;
+    private static final long PAUSE_NANOS = 500_000_000;
 
     private Closing() {}
 

@@ -2,10 +2,13 @@
 package io.holdfast.server.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.gateway.admission.Admission;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.threads.ThreadScope;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +33,7 @@ public final class GuestNode implements AutoCloseable {
     /** Maximum wait of a caller for the end. The folder stays locked until the node has really closed. */
     private static final long CLOSE_SECONDS = 20;
 
+    private static final int ROOM_BYTES = 4 << 20;
     private static final Duration THREADS_PATIENCE = Duration.ofSeconds(3);
 
     private final NodeConfig config;
@@ -64,6 +68,7 @@ public final class GuestNode implements AutoCloseable {
     public static GuestNode start(NodeConfig config, Consumer<Failure> onFailure) throws NodeStartException {
         GuestNode guest = new GuestNode(config, onFailure);
         guest.owner.start();
+        preload();
         try {
             guest.started.join();
         } catch (CompletionException e) {
@@ -77,6 +82,13 @@ public final class GuestNode implements AutoCloseable {
         return guest;
     }
 
+    /** Loads libraries on the thread that would only wait, while the owner loads RocksDB. */
+    private static void preload() {
+        Admission.loadDescriptors();
+        Object unused = Epoll.isAvailable();
+        unused = ManagementFactory.getPlatformMBeanServer();
+    }
+
     private void own() {
         try {
             Node running = Node.start(config, this::fail);
@@ -86,6 +98,9 @@ public final class GuestNode implements AutoCloseable {
                 Uninterruptibles.awaitUninterruptibly(stopping);
                 if (reason != null) {
                     running.isolate(); // the thread that has failed may have been too early, or without memory
+                }
+                if (cause instanceof OutOfMemoryError) { // Ratis cannot repeat its closing, so wait for room
+                    byte[] unused = new byte[ROOM_BYTES];
                 }
                 running.close(Duration.ofDays(1));
             });

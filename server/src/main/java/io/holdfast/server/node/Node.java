@@ -52,7 +52,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,7 +146,7 @@ public final class Node implements AutoCloseable {
             node.open();
             return node;
         } catch (NodeStartException | RuntimeException | Error e) {
-            node.close();
+            node.close(Duration.ofMinutes(1));
             throw e;
         }
     }
@@ -160,8 +159,9 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw portInUse("raft", self.raft().toString(), e);
         }
-        if (config.raft().disposable()) {
-            joining.start(); // no other node needs its ports first, and no operator needs its console
+        boolean joinsFirst = isAlone();
+        if (joinsFirst) {
+            joining.start(); // no other node needs its ports first
         }
         NodeOperations operations = new NodeOperations(config, view, gateway, changes, disk, memberDisks, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
@@ -180,6 +180,8 @@ public final class Node implements AutoCloseable {
         }
         if (!config.raft().disposable()) {
             openHttp(self, operations);
+        }
+        if (!joinsFirst) {
             joining.start();
         }
     }
@@ -251,7 +253,7 @@ public final class Node implements AutoCloseable {
                 new RaftNode.Member(
                         ClusterIds.group(config.cluster(), folder.cluster()),
                         folder.peerId(),
-                        initialPeers(members),
+                        PeerIds.initialPeers(config, members),
                         folder.path()),
                 new RaftObservers(fatalErrors, gateway.leadership(), watches, applying));
         synchronized (this) {
@@ -292,23 +294,6 @@ public final class Node implements AutoCloseable {
         if (now != null) {
             new LogRecovery(now, peers::identitiesInCluster).await();
         }
-    }
-
-    /**
-     * Returns the members until Ratis has read them from the log. The configuration may lack a member only after a
-     * change of members, and the log contains all of them then.
-     */
-    private List<RaftPeer> initialPeers(List<String> ids) {
-        List<RaftPeer> configured = new ArrayList<>();
-        for (String id : ids) {
-            config.member(PeerIds.node(id))
-                    .map(MemberConfig::advertised)
-                    .ifPresent(at -> configured.add(PeerIds.peer(
-                            RaftPeerId.valueOf(id),
-                            at.raft().toString(),
-                            at.client().toString())));
-        }
-        return configured.size() == ids.size() ? configured : List.of();
     }
 
     private void updateState(RaftNode started) {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.config.NodeConfig;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
@@ -31,6 +35,23 @@ public final class PeerIds {
     /** Returns the incarnation in a peer id. */
     public static String incarnation(RaftPeerId id) {
         return id.toString().substring(id.toString().indexOf(SEPARATOR) + 1);
+    }
+
+    /**
+     * Returns the members until Ratis has read them from the log. The configuration may lack a member only after a
+     * change of members, and the log contains all of them then.
+     */
+    public static List<RaftPeer> initialPeers(NodeConfig config, List<String> ids) {
+        List<RaftPeer> configured = new ArrayList<>();
+        for (String id : ids) {
+            config.member(node(id))
+                    .map(MemberConfig::advertised)
+                    .ifPresent(at -> configured.add(peer(
+                            RaftPeerId.valueOf(id),
+                            at.raft().toString(),
+                            at.client().toString())));
+        }
+        return configured.size() == ids.size() ? configured : List.of();
     }
 
     /** Returns a peer for the Raft configuration, with the address for clients beside the address for Raft. */

@@ -278,6 +278,9 @@ public final class RaftNode implements AutoCloseable {
                 CacheEviction.stop(division);
             }
             server.close();
+            if (state.live.isBroken()) {
+                state.close(); // the thread of Ratis that closes it may have failed
+            }
         }
     }
 }

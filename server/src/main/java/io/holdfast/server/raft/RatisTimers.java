@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.holdfast.server.threads.NodeThreads;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Timer;
@@ -19,7 +20,7 @@ public final class RatisTimers {
             Field field = TimeoutTimer.class.getDeclaredField(FIELD);
             field.setAccessible(true);
             List<?> timers = (List<?>) field.get(TimeoutTimer.getInstance());
-            field.set(TimeoutTimer.getInstance(), List.of(MemoizedSupplier.valueOf(() -> new Timer("timer0", true))));
+            field.set(TimeoutTimer.getInstance(), List.of(MemoizedSupplier.valueOf(() -> NodeThreads.timer("timer0"))));
             for (Object timer : timers) {
                 if (timer instanceof MemoizedSupplier<?> lazy && lazy.isInitialized()) {
                     ((Timer) lazy.get()).cancel();

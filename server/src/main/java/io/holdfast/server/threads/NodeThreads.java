@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.common.util.concurrent.Futures;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
+import java.util.Timer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -104,6 +105,11 @@ public final class NodeThreads {
             scope.add(pool);
         }
         return pool;
+    }
+
+    /** Returns a timer for Ratis. The caller cancels it. */
+    public static Timer timer(String name) {
+        return new Timer(name, true);
     }
 
     /** Returns the factory for a group of event loops. Netty appends numbers to the name. */

@@ -2,6 +2,7 @@
 package io.holdfast.server.gateway.stream;
 
 import io.holdfast.server.threads.ThreadScope;
+import org.jspecify.annotations.Nullable;
 
 /** Distinguishes errors that concern one stream from errors that concern the whole node. */
 public final class FatalErrors {
@@ -17,12 +18,20 @@ public final class FatalErrors {
      * both. After a StackOverflowError, the stack has been unwound when this method is called.
      */
     public static void rethrowIfFatal(Throwable cause) {
-        if (cause instanceof VirtualMachineError error
-                && !(cause instanceof StackOverflowError)
-                && !isDirectMemory(error)) {
-            ThreadScope.report(error);
-            throw error;
+        if (report(cause)) {
+            throw (VirtualMachineError) cause;
         }
+    }
+
+    /** Stops a node in an application if it must not survive the error, and returns whether the error is such. */
+    public static boolean report(@Nullable Throwable cause) {
+        boolean isFatal = cause instanceof VirtualMachineError error
+                && !(cause instanceof StackOverflowError)
+                && !isDirectMemory(error);
+        if (isFatal) {
+            ThreadScope.report(cause);
+        }
+        return isFatal;
     }
 
     private static boolean isDirectMemory(VirtualMachineError error) {
