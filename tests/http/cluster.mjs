@@ -52,7 +52,7 @@ async function freeAddress() {
  */
 function start(name, program, ...args) {
   const log = openSync(`${name}.log`, "a");
-  const env = { ...process.env, HOLDFAST_JAVA_OPTS: "-XX:TieredStopAtLevel=1" };
+  const env = { ...process.env, HOLDFAST_WARM_UP: "off", HOLDFAST_JAVA_OPTS: "-XX:TieredStopAtLevel=1" };
   const child = spawn(program, args, { stdio: ["ignore", log, log], env });
   child.unref();
   process.on("exit", () => child.kill("SIGKILL"));
