@@ -38,7 +38,7 @@ public final class UnknownFields {
                 case NULL, LIST, MAP, REFERENCE, OPAQUE -> areBelow(value);
             };
         }
-        return (message instanceof Command command && command.getGuardsCount() == 0)
+        return (message instanceof Command command && command.getGuardsCount() == 0 && !command.hasOpening())
                 ? areInOperation(command)
                 : areBelow(message);
     }
