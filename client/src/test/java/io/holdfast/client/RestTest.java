@@ -4,10 +4,13 @@ package io.holdfast.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.lock.LockHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +33,10 @@ class RestTest {
         cluster.announcesNotices = true;
         client = cluster.client().connect();
         cluster.await(() -> cluster.keepAlivesOnStreams() > 1);
+        awaitRest();
+    }
+
+    private void awaitRest() {
         cluster.restMillis = 100_000;
         await().during(GRACE).until(() -> cluster.keepAliveStreams() == 0);
         cluster.restMillis = 0;
@@ -84,5 +91,26 @@ class RestTest {
         cluster.lead(1);
         cluster.freeze(0);
         assertThat(client.event("event").isSet()).isFalse();
+    }
+
+    @Test
+    void call_withTooLittleStackToSend_endsTheRest() throws Exception {
+        SharedEvent event = client.event("event");
+        assertThat(event.isSet()).isFalse(); // loads the classes of the call
+        cluster.await(() -> cluster.keepAliveStreams() == 1);
+        awaitRest();
+
+        FutureTask<Boolean> call = new FutureTask<>(() -> isSetWithLeastStack(event, 0));
+        new Thread(null, call, "deep", 256 << 10).start();
+
+        assertThat(call.get(20, TimeUnit.SECONDS)).isFalse();
+    }
+
+    private static boolean isSetWithLeastStack(SharedEvent event, int depth) {
+        try {
+            return depth >= 0 && isSetWithLeastStack(event, depth + 1);
+        } catch (StackOverflowError e) {
+            return event.isSet();
+        }
     }
 }

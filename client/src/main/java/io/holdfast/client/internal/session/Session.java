@@ -180,8 +180,11 @@ public final class Session {
     /** Notes that something depends on frequent keep-alives now. This ends a rest. */
     void use() {
         Lease current = lease;
-        if (current != null && !current.isUsed() && current.use(nanoTime.getAsLong())) {
-            afterRest.run();
+        if (current != null && !current.isUsed()) {
+            StackSpace.requireToQueue(); // an overflow between the next steps would leave the session thread asleep
+            if (current.use(nanoTime.getAsLong())) {
+                afterRest.run();
+            }
         }
     }
 
@@ -304,6 +307,7 @@ public final class Session {
         boolean sends = sender.isIdle() && StackSpace.isEnoughToSend();
         if (!sends) {
             StackSpace.requireToQueue();
+            use(); // the session thread may have to send the request
         }
         enqueue(pending, bounded, sends);
         return pending;

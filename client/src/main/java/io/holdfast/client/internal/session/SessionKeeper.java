@@ -263,7 +263,8 @@ public final class SessionKeeper implements AutoCloseable {
         search.welcome(welcome);
         routes = search.routes();
         opened.welcomed(welcome, from.helloAt());
-        opened.afterRest(() -> thread.post(monitor::restEnded));
+        Runnable restEnded = monitor::restEnded; // linked here, because a caller may lack the stack for that
+        opened.afterRest(() -> thread.post(restEnded));
         monitor.resumed();
         LOG.debug("session connected session={} address={} node={}", opened.id(), from.address(), welcome.getNode());
         from.welcomed(welcome.getLastSequence());
