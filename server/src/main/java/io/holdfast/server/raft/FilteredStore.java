@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.holdfast.server.metrics.WaitTracker;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,7 @@ final class FilteredStore extends WatchedStore {
     private static final int ROW_BYTES = 128;
 
     private final Store unwatched;
-    private final int bytes;
+    private final Supplier<ByteBuffer> memory;
     private final long[] misses = new long[128];
     /** Tables whose written keys enter the filter. */
     private final BitSet tables = new BitSet();
@@ -45,10 +47,16 @@ final class FilteredStore extends WatchedStore {
     private volatile @Nullable Thread filling;
     private volatile boolean closed;
 
-    FilteredStore(Store store, WaitTracker waits, int bytes) {
+    /** Creates a store that takes over the {@link #memory} of a filter. Its previous store must be closed. */
+    FilteredStore(Store store, WaitTracker waits, Supplier<ByteBuffer> memory) {
         super(store, waits);
         this.unwatched = store;
-        this.bytes = bytes / Long.BYTES * Long.BYTES;
+        this.memory = memory;
+    }
+
+    /** Returns memory that is allocated at its first use. Stores reuse it, because only the collector could free it. */
+    static Supplier<ByteBuffer> memory(int bytes) {
+        return Suppliers.memoize(() -> ByteBuffer.allocateDirect(bytes / Long.BYTES * Long.BYTES));
     }
 
     @Override
@@ -104,7 +112,7 @@ final class FilteredStore extends WatchedStore {
     private void fill(int further) {
         try (StoreReader snapshot = restart(further)) {
             long cost = 0;
-            long maxCost = 2L * bytes; // more keys would set nearly all bits
+            long maxCost = 2L * words.capacity(); // more keys would set nearly all bits
             for (int table : tables.stream().toArray()) {
                 try (RowIterator rows = snapshot.scan(new byte[] {(byte) table}, new byte[] {(byte) (table + 1)})) {
                     while (!closed && cost < maxCost && rows.next()) {
@@ -125,10 +133,10 @@ final class FilteredStore extends WatchedStore {
 
     private synchronized StoreReader restart(int further) {
         isComplete = false;
+        words = memory.get();
         for (int at = 0; at < words.capacity(); at += Long.BYTES) {
             words.putLong(at, 0);
         }
-        words = words.capacity() == 0 ? ByteBuffer.allocateDirect(bytes) : words;
         tables.set(further);
         return unwatched.snapshot();
     }
@@ -143,7 +151,7 @@ final class FilteredStore extends WatchedStore {
     }
 
     private int offset(long hash) {
-        return Long.BYTES * (int) ((hash >>> 24) % (bytes / Long.BYTES));
+        return Long.BYTES * (int) ((hash >>> 24) % (words.capacity() / Long.BYTES));
     }
 
     private static long bits(long hash) {

@@ -85,13 +85,12 @@ public final class RaftNode implements AutoCloseable {
         FileTrees.createPrivate(group.storage());
         StoreMemory memory = config.limits().memory().store();
         EncodedRows encoded = new EncodedRows(memory.encodedBytes());
+        var filter = FilteredStore.memory(memory.filterBytes());
         LiveState live = new LiveState(
                 folder.resolve("store"),
                 store -> new BufferedStore(
                         new FilteredStore(
-                                RocksStore.open(store, memory),
-                                metrics.waits().of(DiskWaits.Part.STORE),
-                                memory.filterBytes()),
+                                RocksStore.open(store, memory), metrics.waits().of(DiskWaits.Part.STORE), filter),
                         memory,
                         encoded),
                 config.limits().counts().stateHashes());

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ class FilteredStoreTest {
         below.write(IntStream.range(0, 2 * STORED)
                 .mapToObj(i -> new Store.Change(key(1 + i % 2, i / 2), new byte[1]))
                 .toList());
-        return new FilteredStore(below, new WaitTracker(System::nanoTime), bytes);
+        return new FilteredStore(below, new WaitTracker(System::nanoTime), FilteredStore.memory(bytes));
     }
 
     @ParameterizedTest
@@ -63,6 +64,25 @@ class FilteredStoreTest {
                     > 980);
             assertThat(IntStream.range(0, STORED))
                     .noneMatch(i -> store.isAbsent(key(1, i)) || store.isAbsent(key(2, i)));
+        }
+    }
+
+    @Test
+    void nextStore_reusesTheMemory_andHasOnlyItsOwnKeys() {
+        Supplier<ByteBuffer> memory = FilteredStore.memory(64);
+        ByteBuffer first = memory.get();
+        for (int own = 0; own < 2; own++) {
+            byte[] other = key(1, 1 - own);
+            Store below = RocksStore.open(folder.resolve("store-" + own));
+            below.write(List.of(new Store.Change(key(1, own), new byte[1])));
+            try (FilteredStore store = new FilteredStore(below, new WaitTracker(System::nanoTime), memory)) {
+                assertNotNull(store.get(key(1, own)));
+                IntStream.range(0, FilteredStore.MIN_MISSES).forEach(i -> store.get(other));
+
+                await().until(() -> store.isAbsent(other));
+                assertNotNull(store.get(key(1, own)));
+            }
+            assertThat(memory.get()).isSameAs(first).isNotEqualTo(ByteBuffer.allocate(64));
         }
     }
 }
