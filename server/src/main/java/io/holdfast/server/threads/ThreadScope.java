@@ -64,9 +64,16 @@ public final class ThreadScope extends ThreadGroup {
         }
     }
 
-    /** Bypasses the default handler of the program, which may end the JVM. */
+    /**
+     * Bypasses the default handler of the program, which may end the JVM. A thread of the JDK's common pool is in this
+     * group if a task of Ratis has started it, but it belongs to the program.
+     */
     @Override
     public void uncaughtException(Thread thread, Throwable failure) {
+        if (thread instanceof ForkJoinWorkerThread) {
+            super.uncaughtException(thread, failure);
+            return;
+        }
         passOn(failure);
         LOG.error("thread failed name={}", thread.getName(), failure);
     }

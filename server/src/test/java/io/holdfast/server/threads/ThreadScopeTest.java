@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,15 @@ class ThreadScopeTest {
         await().untilAsserted(() -> assertThat(errors).containsExactly(full));
         scope.end();
         await().until(() -> scope.activeCount() == 0);
+    }
+
+    @Test
+    void errorInAPoolOfTheProgram_isNotFatal() {
+        Thread worker = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(new ForkJoinPool(1));
+
+        scope.uncaughtException(worker, new AssertionError("seeded"));
+
+        assertThat(errors).isEmpty();
     }
 
     @Test
