@@ -64,6 +64,7 @@ public final class HoldfastNodeBuilder {
     /**
      * Selects a cluster of the one node {@code n1} on the loopback interface. The first start creates the directory,
      * selects free ports, and writes them to the file {@code holdfast.yaml} in it. Later starts read that file.
+     * After the cluster has grown, {@link #start} refuses a file that lists only this node.
      */
     public HoldfastNodeBuilder single(Path directory) {
         return from(Kind.SINGLE, SingleFile.NODE, directory);
@@ -168,16 +169,15 @@ public final class HoldfastNodeBuilder {
             HoldfastNode node = new HoldfastNode(config, shared, guest);
             undo = node::close;
             NodeThreads.create("ready-" + from.name(), node::watchStart).start();
-            SingleFile file = new SingleFile(from.path());
-            if (from.kind() == Kind.SINGLE && !file.exists()) {
-                file.write(config);
+            if (from.kind() == Kind.SINGLE) {
+                completeSingle(from, config, guest);
             }
             if (guest.node().isAlone()) {
                 node.ready().get(READY_MINUTES, TimeUnit.MINUTES);
             }
             returned.complete(Optional.of(node));
             return node;
-        } catch (ConfigException | NodeStartException | IOException e) {
+        } catch (ConfigException | NodeStartException e) {
             throw notStarted(from, e.getMessage(), e);
         } catch (ExecutionException e) {
             Throwable failure = Objects.requireNonNull(e.getCause());
@@ -194,7 +194,26 @@ public final class HoldfastNodeBuilder {
         }
     }
 
-    private static HoldfastNodeException notStarted(Source from, @Nullable String why, Exception cause) {
+    /** Refuses the directory of a larger cluster, and writes the file at the first start. */
+    private static void completeSingle(Source from, NodeConfig config, GuestNode guest) {
+        if (config.members().size() == 1 && !guest.node().isAlone()) {
+            throw notStarted(
+                    from,
+                    "the data folder " + config.self().data() + " belongs to a cluster of several nodes; start it as a"
+                            + " member, with the addresses of all nodes",
+                    null);
+        }
+        SingleFile file = new SingleFile(from.path());
+        try {
+            if (!file.exists()) {
+                file.write(config);
+            }
+        } catch (IOException e) {
+            throw notStarted(from, "the file " + file.path() + " cannot be written: " + e, e);
+        }
+    }
+
+    private static HoldfastNodeException notStarted(Source from, @Nullable String why, @Nullable Exception cause) {
         return new HoldfastNodeException("The node " + from.name() + " does not start: " + why, cause);
     }
 

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,27 @@ class HoldfastNodeIT {
 
         assertThatThrownBy(() -> Tools.result(node.ready())).hasMessageContaining("closed before it was ready");
         assertThat(node.failure()).isEmpty();
+    }
+
+    @Test
+    void directoryOfAMember_isRefusedAsASingleNode() throws Exception {
+        List<String> first = List.of(address(), address(), address());
+        List<String> second = List.of(address(), address(), address());
+        Function<String, HoldfastNode> member = name -> HoldfastNode.builder()
+                .member(name, folder.resolve(name))
+                .peer("n1", first.get(0), first.get(1), first.get(2))
+                .peer("n2", second.get(0), second.get(1), second.get(2))
+                .start();
+        try (HoldfastNode one = member.apply("n1");
+                HoldfastNode two = member.apply("n2")) {
+            Tools.result(CompletableFuture.allOf(one.ready(), two.ready()));
+        }
+
+        assertThatThrownBy(single()::start)
+                .hasMessageContaining(folder.resolve("n1") + " belongs to a cluster of several nodes");
+
+        assertThat(folder.resolve("n1/holdfast.yaml")).doesNotExist();
+        member.apply("n1").close();
     }
 
     @Test
