@@ -3,12 +3,14 @@ package io.holdfast.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.embedded.HoldfastNode;
 import io.holdfast.server.config.FreePorts;
 import io.holdfast.spring.boot.CurrentLock;
+import io.holdfast.spring.boot.LockNotAcquiredException;
 import io.holdfast.spring.boot.WithLock;
 import io.holdfast.spring.boot.internal.HoldfastAutoConfiguration;
 import java.io.File;
@@ -16,6 +18,7 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +48,9 @@ class EmbeddedNodeIT {
         long token(CurrentLock current) {
             return current.token();
         }
+
+        @WithLock(table = "runs", timeout = "100ms")
+        void brief() {}
 
         static ConfigurableApplicationContext start(String... properties) {
             return start(new AnnotationConfigApplicationContext(), properties);
@@ -100,6 +106,21 @@ class EmbeddedNodeIT {
             assertThat(context.getBean(HoldfastClient.class).lock("kept").isLocked())
                     .isFalse();
             assertThat(Application.call(context)).isGreaterThan(token);
+        }
+    }
+
+    @Test
+    void timeoutWithoutACluster_namesThatCause() {
+        try (var context = Application.start(
+                "holdfast.node.directory=" + folder, "holdfast.ttl=60s", "holdfast.node.settings.sessions.ttl=60s")) {
+            HoldfastClient client = context.getBean(HoldfastClient.class);
+            Application.call(context);
+            context.getBean(HoldfastNode.class).close();
+            await().atMost(Duration.ofMinutes(1)).until(() -> client.state() == ConnectionState.SUSPENDED);
+
+            assertThatThrownBy(context.getBean(Application.class)::brief)
+                    .isInstanceOf(LockNotAcquiredException.class)
+                    .hasMessageContaining("The cluster does not answer");
         }
     }
 

@@ -43,7 +43,7 @@ public @interface WithLock {
 
     /**
      * Maximum time to wait for other holders, such as {@code 500ms}, or a placeholder. A number without a unit means
-     * seconds, and 0 does not wait. A client without a session first waits for one, up to its connect timeout.
+     * seconds, and 0 does not wait. A client without a session may first wait for one, up to its connect timeout.
      */
     String timeout() default "30s";
 

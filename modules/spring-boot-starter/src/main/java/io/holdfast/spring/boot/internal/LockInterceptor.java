@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.spring.boot.internal;
 
+import io.holdfast.client.ConnectionState;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.LeaseLostException;
 import io.holdfast.client.errors.ObjectDeletedException;
@@ -74,10 +75,7 @@ final class LockInterceptor implements MethodInterceptor {
                 LockHandle handle = (lease == null ? lock : lock.withLease(lease))
                         .tryAcquire(method.timeout().minusNanos(System.nanoTime() - begun));
                 if (handle == null) {
-                    throw new LockNotAcquiredException(
-                            "The lock " + label + " was not free within the timeout of "
-                                    + method.timeout().toMillis() + " ms. The method has not run.",
-                            null);
+                    throw timedOut(label, method.timeout(), client.state());
                 }
                 return new MethodHold(client, handle, label);
             } catch (InterruptedException e) {
@@ -91,6 +89,16 @@ final class LockInterceptor implements MethodInterceptor {
                 }
             }
         }
+    }
+
+    private static LockNotAcquiredException timedOut(String label, Duration timeout, ConnectionState state) {
+        String cluster = state == ConnectionState.CONNECTED
+                ? ""
+                : " The cluster does not answer, and the client is " + state + ".";
+        return new LockNotAcquiredException(
+                "The lock " + label + " was not granted within the timeout of " + timeout.toMillis() + " ms." + cluster
+                        + " The method has not run.",
+                null);
     }
 
     /** Opens a table outside the map's locks, so that callers without a session do not wait one after the other. */
