@@ -70,11 +70,11 @@ public final class EmbeddedCommand implements Callable<Integer> {
                     "io.holdfast.bench.hazelcast.HazelcastHost",
                     Integer.toString(FreePorts.next().port()));
         }
-        // The last class path counts. It has only the jars that an application gets.
+        // The last class path counts. It has only the jars that an application gets, so neither product logs.
         try (Stream<Path> jars = Files.list(Path.of("bench/target/lib"))) {
             String path = jars.map(Path::toString)
                     .filter(jar ->
-                            jar.matches(".*/(holdfast-(embedded|client|bench-driver)|rocksdbjni|slf4j-api|logback)-.*"))
+                            jar.matches(".*/(holdfast-(embedded|client|bench-driver)|rocksdbjni|slf4j-api)-.*"))
                     .sorted()
                     .collect(Collectors.joining(":", "bench/target/classes:", ""));
             return product.java("-cp", path, HoldfastHost.class.getName(), data.toString());

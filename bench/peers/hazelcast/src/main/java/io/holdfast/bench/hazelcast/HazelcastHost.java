@@ -13,6 +13,7 @@ public final class HazelcastHost {
     /** Stores one entry. The argument is the port. */
     public static void main(String[] arguments) throws IOException {
         Config config = HazelcastMember.onLoopback("127.0.0.1:" + arguments[0], Integer.parseInt(arguments[0]));
+        config.setProperty("hazelcast.logging.type", "none");
         Hazelcast.newHazelcastInstance(config).getMap("settings").put("colour", "red");
         HostReport.readyAndIdle();
     }
