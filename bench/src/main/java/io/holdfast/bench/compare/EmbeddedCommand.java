@@ -73,8 +73,7 @@ public final class EmbeddedCommand implements Callable<Integer> {
         // The last class path counts. It has only the jars that an application gets, so neither product logs.
         try (Stream<Path> jars = Files.list(Path.of("bench/target/lib"))) {
             String path = jars.map(Path::toString)
-                    .filter(jar ->
-                            jar.matches(".*/(holdfast-(embedded|client|bench-driver)|rocksdbjni|slf4j-api)-.*"))
+                    .filter(jar -> jar.matches(".*/(holdfast-(embedded|client|bench-driver)|rocksdbjni|slf4j-api)-.*"))
                     .sorted()
                     .collect(Collectors.joining(":", "bench/target/classes:", ""));
             return product.java("-cp", path, HoldfastHost.class.getName(), data.toString());
