@@ -178,6 +178,32 @@ class WithLockIT {
     }
 
     @Test
+    void callersTransaction_withoutSynchronization_keepsTheLock_andFailsAfterItsLoss() {
+        var manager = CONTEXT.getBean(DataSourceTransactionManager.class);
+        manager.setTransactionSynchronization(DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
+        try {
+            inTransaction(() -> {
+                orders.plain(key, () -> {});
+                orders.required(key, () -> {});
+                orders.requiresNew(key, () -> {});
+                assertThat(lock.inspect().holdCount()).isEqualTo(2);
+            });
+            assertThat(lock.isLocked()).isFalse();
+            template.executeWithoutResult(status -> {
+                orders.plain(key, this::write);
+                status.setRollbackOnly();
+            });
+            assertThat(lock.isLocked()).isFalse();
+            requireRollback(() -> inTransaction(() -> {
+                orders.plain(key, this::write);
+                lock.forceRelease();
+            }));
+        } finally {
+            manager.setTransactionSynchronization(DataSourceTransactionManager.SYNCHRONIZATION_ALWAYS);
+        }
+    }
+
+    @Test
     void exception_rollsBack_andIsNotHiddenByALoss() {
         for (Runnable work : List.<Runnable>of(this::writeAndLose, this::write)) {
             assertThatThrownBy(() -> orders.required(key, () -> {

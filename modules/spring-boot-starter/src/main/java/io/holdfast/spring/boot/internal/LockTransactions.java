@@ -38,6 +38,7 @@ final class LockTransactions implements BeanPostProcessor, PriorityOrdered {
             // The application may have set an immutable collection.
             List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
             listeners.add(new CommitCheck());
+            listeners.add(UnsynchronizedTransaction.listenerFor(manager));
             manager.setTransactionExecutionListeners(listeners);
         }
         return bean;
@@ -50,10 +51,7 @@ final class LockTransactions implements BeanPostProcessor, PriorityOrdered {
         if (propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED) {
             return false;
         }
-        if (propagation != TransactionDefinition.PROPAGATION_REQUIRES_NEW
-                && TransactionSynchronizationManager.isSynchronizationActive()
-                && TransactionSynchronizationManager.isActualTransactionActive()) {
-            TransactionSynchronizationManager.registerSynchronization(new LateRelease(hold));
+        if (propagation != TransactionDefinition.PROPAGATION_REQUIRES_NEW && releaseWithCurrent(hold)) {
             return true;
         }
         if (own != null && hold.isConfirmed()) {
@@ -61,6 +59,15 @@ final class LockTransactions implements BeanPostProcessor, PriorityOrdered {
             return true;
         }
         return false;
+    }
+
+    private static boolean releaseWithCurrent(MethodHold hold) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive()) {
+            TransactionSynchronizationManager.registerSynchronization(new LateRelease(hold));
+            return true;
+        }
+        return UnsynchronizedTransaction.keep(hold);
     }
 
     /** Returns the transaction that the proxy begins after the acquire, or null. Applications can change the order. */
@@ -87,6 +94,7 @@ final class LockTransactions implements BeanPostProcessor, PriorityOrdered {
                 return; // a savepoint
             }
             List<MethodHold> holds = MethodHold.running();
+            holds.addAll(UnsynchronizedTransaction.holdsOf(transaction));
             if (TransactionSynchronizationManager.isSynchronizationActive()) {
                 for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
                     if (each instanceof LateRelease release) {
