@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.api;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Futures;
@@ -44,6 +45,7 @@ final class LeaderRoute implements AutoCloseable {
     private static final int CALLS_PER_CONNECTION = 900;
 
     private static final int CHECK_MILLIS = 200;
+    private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
     private static final CallResponse NO_LEADER = CallResponse.newBuilder()
             .setFrame(ServerFrame.newBuilder().setNotLeader(NotLeader.getDefaultInstance()))
             .build();
@@ -143,8 +145,7 @@ final class LeaderRoute implements AutoCloseable {
         Integer connection = free;
         ListenableFuture<CallResponse> sent = CallsGrpc.newFutureStub(
                         leader.channels.to(connection.toString(), leader.address))
-                // Without a header, the leader would take the certificate of this node for that of the caller.
-                .withInterceptors(Credentials.sending(authorization.isEmpty() ? "None" : authorization))
+                .withInterceptors(Credentials.sending(forwarded(authorization)))
                 .withExecutor(loop)
                 .withMaxInboundMessageSize(4 * Limits.FRAME_BYTES)
                 .withDeadlineAfter(call.getWaitMillis() + 2_000L, TimeUnit.MILLISECONDS)
@@ -163,6 +164,14 @@ final class LeaderRoute implements AutoCloseable {
                 },
                 Runnable::run);
         return answer;
+    }
+
+    /**
+     * Returns the header for the leader. Without one, it would take the certificate of this node for that of the
+     * caller, and gRPC drops a header with a tab or another control character.
+     */
+    private static String forwarded(String authorization) {
+        return authorization.isEmpty() ? "None" : UNPRINTABLE.replaceFrom(authorization, ' ');
     }
 
     private ApiError redirect(String leader, String uri) {

@@ -138,6 +138,15 @@ class HttpSecurityIT {
     }
 
     @Test
+    void headerWithATab_reachesTheLeader() throws IOException {
+        AccessChanged token = token("ann");
+        with(token)
+                .with("Authorization: Bearer \t" + token.getToken())
+                .post("objects/names", "")
+                .ok();
+    }
+
+    @Test
     void revokedToken_endsItsWatch_butNotTheHoldsOfItsUser() throws IOException {
         AccessChanged token = token("bob");
         Caller bob = with(token).inSession("2m");
