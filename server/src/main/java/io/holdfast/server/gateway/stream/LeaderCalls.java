@@ -142,7 +142,7 @@ public final class LeaderCalls implements AutoCloseable {
             return;
         }
         ClientFrame frame = request.getFrame();
-        Owner owner = new Owner(call.login().user(), request.getSession());
+        Owner owner = owner(term, call.login(), request.getSession());
         CallLink link = frame.hasHello() ? null : links.get(owner);
         ServerFrame refusal = refusal(term, request, call.login(), link);
         if (refusal != null) {
@@ -152,6 +152,15 @@ public final class LeaderCalls implements AutoCloseable {
         } else {
             (link != null ? link : resume(term, owner, call.login())).send(frame, call);
         }
+    }
+
+    /**
+     * Returns the key of the link. All callers that may use a session get the same one, because two links would give
+     * their commands the same sequences. Without authentication, each user may use each session.
+     */
+    private static Owner owner(LeaderTerm term, Login login, SessionKey key) {
+        boolean isOpen = key.getSession() != 0 && !term.kernel().policy().isEnabled();
+        return new Owner(isOpen ? term.leases().userOf(new SessionId(key.getSession())) : login.user(), key);
     }
 
     /** Refuses a frame that would end the stream, and with it the other calls of the session. */

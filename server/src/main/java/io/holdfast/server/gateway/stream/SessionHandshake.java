@@ -23,6 +23,7 @@ import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.core.Sessions;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.SessionRow;
 import io.holdfast.statemachine.store.Tables;
 import java.security.SecureRandom;
@@ -151,7 +152,9 @@ final class SessionHandshake {
                     && term.leases().claim(session, key.getSecret(), System.nanoTime())) {
                 stream.claimed(() -> term.leases().releaseClaim(session, System.nanoTime()));
             }
-            batcher.add(new GatewayRequest.StateRead(context -> resume(term, stream, key, context)));
+            // Calls get their sequences from Welcome. A queued command of an earlier stream must not use one again.
+            SessionId after = stream.identity.mode() == SessionMode.STREAM ? null : session;
+            batcher.add(new GatewayRequest.StateRead(context -> resume(term, stream, key, context), after, null));
         } else if (hello.hasLostSession()) {
             if (LostOutcomes.acknowledge(term, stream, hello, batcher)) {
                 batcher.add(new GatewayRequest.StateRead(context -> replace(term, stream, hello, context)));
