@@ -31,28 +31,29 @@ public final class UnitParser {
     private static final String NUMBER = "((?:\\d+(?:_\\d+)*(?:\\.\\d+)?|\\.\\d+)(?:[eE]\\+?\\d{1,2})?)";
 
     private static final Pattern PART = Pattern.compile("\\G" + NUMBER + "\\h*(\\p{L}+)\\h*");
+    private static final Pattern ISO_8601 = Pattern.compile("P(\\d+[DW])?(T[\\d.HMS]+)?");
 
     /** Pattern of a size. A lone m, g or t is ambiguous: 64m is 64 MiB for the JVM, and 0.064 for Kubernetes. */
     private static final Pattern SIZE =
             Pattern.compile(NUMBER + "\\h*(?:([kKMGT]|(?i:[kmgt](?:ib?|b)))|(?i:b|bytes?))?");
 
     /** Units by the pattern of their names. A capital M may mean months. */
-    private static final Map<String, ChronoUnit> UNITS = Map.of(
-            "(?i)ns",
+    private static final Map<Pattern, ChronoUnit> UNITS = Map.of(
+            Pattern.compile("(?i)ns"),
             ChronoUnit.NANOS,
-            "(?i)[uµμ]s",
+            Pattern.compile("(?i)[uµμ]s"),
             ChronoUnit.MICROS,
-            "(?i)ms|msecs?|millis|milliseconds?",
+            Pattern.compile("(?i)ms|msecs?|millis|milliseconds?"),
             ChronoUnit.MILLIS,
-            "(?i)s|secs?|seconds?",
+            Pattern.compile("(?i)s|secs?|seconds?"),
             ChronoUnit.SECONDS,
-            "m|(?i:mins?|minutes?)",
+            Pattern.compile("m|(?i:mins?|minutes?)"),
             ChronoUnit.MINUTES,
-            "(?i)h|hrs?|hours?",
+            Pattern.compile("(?i)h|hrs?|hours?"),
             ChronoUnit.HOURS,
-            "(?i)d|days?",
+            Pattern.compile("(?i)d|days?"),
             ChronoUnit.DAYS,
-            "(?i)w|weeks?",
+            Pattern.compile("(?i)w|weeks?"),
             ChronoUnit.WEEKS);
 
     private UnitParser() {}
@@ -60,7 +61,7 @@ public final class UnitParser {
     /** Returns a duration, which is not negative; empty if the text is not a duration. */
     public static Optional<Duration> duration(String text) {
         String parts = text.strip();
-        if (parts.matches("P(\\d+[DW])?(T[\\d.HMS]+)?")) { // ISO 8601
+        if (ISO_8601.matcher(parts).matches()) {
             parts = parts.replaceAll("[PT]", "").toLowerCase(Locale.ROOT);
         }
         if (parts.isEmpty() || parts.length() > MAX_CHARACTERS) {
@@ -78,7 +79,7 @@ public final class UnitParser {
         for (int end = 0; end < parts.length(); end = part.end()) {
             String name = part.find() ? part.group(2) : "";
             Optional<Duration> unit = UNITS.entrySet().stream()
-                    .filter(each -> name.matches(each.getKey()))
+                    .filter(each -> each.getKey().matcher(name).matches())
                     .map(each -> each.getValue().getDuration())
                     .findAny();
             if (unit.isEmpty()) {
