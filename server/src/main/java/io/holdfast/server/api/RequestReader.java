@@ -23,6 +23,7 @@ import io.holdfast.server.json.ValueReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,18 @@ final class RequestReader {
     /** Defaults in operations, where the protocol's own would be refused or would wait forever. */
     private static final Map<String, Object> DEFAULTS =
             Map.of("permits", 1, "max", 1, "count", 1, "limit", 100, "timeout", "0s", "max_delay", "0s");
+
+    /** Further fields that an operation needs. Without a slice or a factor, a call would empty its list. */
+    private static final Set<String> REQUIRED = Set.of(
+            "holdfast.v1.ListSetSlice.slice",
+            "holdfast.v1.ListDeleteSlice.slice",
+            "holdfast.v1.ListRepeat.times",
+            "holdfast.v1.LockExtend.lease_nanos",
+            "holdfast.v1.OpenObject.name",
+            "holdfast.v1.OpenObject.parameters",
+            "holdfast.v1.CreateObject.parameters",
+            "holdfast.v1.DeleteObject.name",
+            "holdfast.v1.ExpireObject.name");
 
     private final String cluster;
     private final boolean hasSession;
@@ -63,8 +76,10 @@ final class RequestReader {
         if (!body.isValidUtf8()) {
             throw ApiError.invalid("body", "it is not UTF-8");
         }
+        String text = body.isEmpty() ? "{}" : body.toStringUtf8();
         try {
-            return new Fields(ValueReader.parse(body.isEmpty() ? "{}" : body.toStringUtf8(), JSON));
+            // Tools of Windows begin a file with a byte order mark.
+            return new Fields(ValueReader.parse(text.startsWith("\uFEFF") ? text.substring(1) : text, JSON));
         } catch (IllegalArgumentException e) {
             String limit = e.getCause() instanceof StreamConstraintsException cause ? cause.getOriginalMessage() : "";
             if (limit.contains("nesting")) {
@@ -92,6 +107,9 @@ final class RequestReader {
         }
         requireAllTaken(json, "");
         waitNanos = route.mayWait() ? waitNanos : 0; // no step of a transaction waits
+        if (route.path().equals("condition/wait")) { // with any timeout, it then waits for the lock
+            waitNanos = Math.max(1, waitNanos);
+        }
         return request.build();
     }
 
@@ -180,7 +198,7 @@ final class RequestReader {
             default -> {
                 if (byDefault != null && !isGiven(json, name)) {
                     message.setField(field, JsonForm.read(field, byDefault));
-                } else if (isRequired(field) && !json.has(name)) {
+                } else if (isRequired(field) && !isGiven(json, field)) {
                     throw ApiError.invalid(path + name, "the field is missing");
                 } else {
                     field(message, field, json, path);
@@ -206,7 +224,8 @@ final class RequestReader {
             return field.getName().equals("values") || field.getName().equals("ids");
         }
         return (JsonForm.of(field).type() == JsonForm.Type.VALUE
-                        || field.getName().equals("index"))
+                        || field.getName().equals("index")
+                        || REQUIRED.contains(field.getFullName()))
                 && field.getContainingOneof() == null;
     }
 
@@ -231,11 +250,10 @@ final class RequestReader {
     }
 
     private void field(Message.Builder message, FieldDescriptor field, Fields json, String prefix) {
-        JsonForm form = JsonForm.of(field);
-        boolean acceptsNull = form.type() == JsonForm.Type.VALUE && !field.isRepeated();
-        if (!(acceptsNull ? json.has(form.name()) : isGiven(json, form.name()))) {
+        if (!isGiven(json, field)) {
             return;
         }
+        JsonForm form = JsonForm.of(field);
         String path = prefix + form.name();
         Object given = json.take(form.name());
         OneofDescriptor choice = field.getRealContainingOneof();
@@ -287,6 +305,9 @@ final class RequestReader {
             flat.getDescriptorForType().getFields().forEach(each -> field(flat, each, json, prefix));
         }
         requireAllTaken(json, prefix);
+        if (message instanceof Parameters.Builder && message.getAllFields().isEmpty()) {
+            throw ApiError.invalid(path, "it needs a kind, as in {\"dict\": {}}");
+        }
         return message.build();
     }
 
@@ -314,6 +335,13 @@ final class RequestReader {
     static boolean isGiven(Fields json, String name) {
         json.dropNull(name);
         return json.has(name);
+    }
+
+    /** Returns the same for a field of the protocol. For a single value, null is that value. */
+    private static boolean isGiven(Fields json, FieldDescriptor field) {
+        JsonForm form = JsonForm.of(field);
+        boolean acceptsNull = form.type() == JsonForm.Type.VALUE && !field.isRepeated();
+        return acceptsNull ? json.has(form.name()) : isGiven(json, form.name());
     }
 
     static void requireAllTaken(Fields json, String prefix) {

@@ -138,6 +138,30 @@ class HttpApiTest {
     }
 
     @Test
+    void conditionWithoutATimeout_stillWaitsForItsLock() throws IOException {
+        Caller own = api.inSession("1m");
+        Answer held = own.post("lock/acquire", "{'name':'yield','create':{}}");
+        String wait = "{'name':'turn','create':{'lock':'%s'},'hold':'%s','timeout':'0s'}"
+                .formatted(held.get("lock"), held.get("hold"));
+        try (Http next = api.begin("lock/acquire", "{'name':'yield','lease':'1h','timeout':'20s'}")) {
+            api.awaitWaiters("yield", 1);
+            Caller impatient = own.key("yield").with("Prefer: wait=1");
+            assertThat(impatient.post("condition/wait", wait).status()).isEqualTo(202);
+            api.release(next.answer()).ok();
+            own.release(own.key("yield").post("condition/wait", wait)).ok();
+        }
+    }
+
+    @Test
+    void releaseWithAWrongName_doesNotReportTheEndOfItsHold() throws IOException {
+        Answer held = api.post("lock/acquire", "{'name':'named','create':{},'lease':'1h'}");
+        assertThat(api.post("lock/release", "{'name':'typo','hold':'" + held.get("hold") + "'}")
+                        .error())
+                .isEqualTo("404 NO_SUCH_OBJECT");
+        api.release(held).ok();
+    }
+
+    @Test
     void transaction_usesNames() throws IOException {
         api.post("dict/put", "{'name':'t','create':{},'key':'k','value':1}").ok();
         api.post("objects/open", "{'name':'tl','parameters':{'rlock':{}}}").ok();

@@ -85,6 +85,24 @@ class RequestReaderTest {
     }
 
     @Test
+    void absentOrNullField_selectsNoElements() {
+        refused("list/set", "{'name':'l','index':null,'value':1}", "index");
+        refused("list/set-slice", "{'name':'l','slice':{},'values':null}", "values");
+        refused("list/set-slice", "{'name':'l','values':[1]}", "slice");
+        refused("list/delete-slice", "{'name':'l'}", "slice");
+        refused("list/repeat", "{'name':'l'}", "times");
+        refused("objects/delete", "{}", "name");
+        refused("objects/open", "{'name':'o'}", "parameters");
+        refused("objects/open", "{'name':'o','parameters':{}}", "parameters");
+    }
+
+    @Test
+    void byteOrderMark_isIgnored() {
+        String body = "{\"name\":\"e\"}";
+        assertThat(read("event/set", "\uFEFF" + body, false)).isEqualTo(read("event/set", body, false));
+    }
+
+    @Test
     void sharedSession_getsNothingThatLasts() {
         refused("lock/acquire", "{'name':'l'}", "lease");
         refused("lock/acquire", "{'name':'l','lease':'0s'}", "lease");
