@@ -143,6 +143,12 @@ public final class Script {
         return this;
     }
 
+    /** Lets sessions that open from now on stand for callers without a session. */
+    public Script sharedCalls() {
+        mode = SessionMode.SHARED_CALLS;
+        return this;
+    }
+
     public static ByteString requestKey(String text) {
         return ByteString.copyFromUtf8("%16s".formatted(text));
     }

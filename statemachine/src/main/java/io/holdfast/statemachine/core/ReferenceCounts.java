@@ -86,12 +86,13 @@ public final class ReferenceCounts {
 
     /**
      * Removes a reference to the object, because that session has taken the value with the reference. If it was the
-     * last reference, and the object has no name, the session gets a handle, as if it had created the object.
+     * last reference, and the object has no name, the session gets a handle, as if it had created the object. A
+     * shared session gets none, because it never ends and cannot drop a handle.
      */
     public void handOver(ObjectId object, SessionId taker) {
         ObjectRow row = ObjectRegistry.require(context.rows(), object);
         boolean isLast = row.getName().isEmpty() && row.getReferences() == 1;
-        if (!isLast || context.garbage().isCondemned(object)) {
+        if (!isLast || context.garbage().isCondemned(object) || Sessions.isShared(context.rows(), taker)) {
             release(object);
             return;
         }

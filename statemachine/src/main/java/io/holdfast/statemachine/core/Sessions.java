@@ -47,6 +47,12 @@ public final class Sessions {
         return row.getModeValue() != SessionMode.STREAM_VALUE;
     }
 
+    /** Returns whether the session carries the calls of a user who has opened none. The read counts as no work. */
+    static boolean isShared(Rows rows, SessionId session) {
+        SessionRow row = rows.uncounted(() -> rows.get(Tables.SESSIONS, key(session)));
+        return row != null && row.getModeValue() == SessionMode.SHARED_CALLS_VALUE;
+    }
+
     /**
      * Returns whether the session is open, holds nothing and waits for nothing. It may have handles.
      *

@@ -80,6 +80,23 @@ class RequestKeysTest {
     }
 
     @Test
+    void lastReferenceInAnItem_outlastsAGet_onlyInAnOwnSession() {
+        script.sharedCalls().play("""
+                a open Q queue                  | a created
+                a create E event                | a created
+                a create F event                | a created
+                a queue.put Q @E                | a ok
+                a queue.put Q @F                | a ok
+                a drop E                        | a true
+                a drop F                        | a true
+                a queue.get Q                   | a got @E
+                b queue.get Q                   | b got @F
+                a event.set E                   | a ok
+                a event.set F                   | a OBJECT_DELETED
+                """);
+    }
+
+    @Test
     void users_haveTheirOwnKeys() {
         script.open("b", 7);
         script.play("""
