@@ -72,8 +72,8 @@ public record RunPlan(
         if (think.filter(millis -> millis < 2 || millis > 5_000).isPresent()) { // longer pauses look like hangs
             throw new IllegalArgumentException("--think is " + think.get() + ". Use 2 to 5000 milliseconds.");
         }
-        if (hasHttp && (against.isPresent() || isSecure || python.isPresent())) {
-            throw new IllegalArgumentException("Use --http without --against, --secure and --python.");
+        if (hasHttp && (against.isPresent() || isSecure)) {
+            throw new IllegalArgumentException("Use --http without --against and --secure.");
         }
         if (hasHttp && HttpSteps.among(workloads).isEmpty()) {
             throw new IllegalArgumentException(

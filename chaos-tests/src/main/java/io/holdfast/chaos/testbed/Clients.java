@@ -65,8 +65,8 @@ public final class Clients implements AutoCloseable {
      *
      * @param hasWorkloads whether the run needs any process
      * @param programs returns the program of the process with a number
-     * @param python replaces the program in all processes but the first, with the same arguments
-     * @param urls makes all processes but the first HTTP callers of these URLs, unless they have their own addresses
+     * @param python replaces the program in all other processes but the first, with the same arguments
+     * @param urls lets one process after the first call these URLs; with Python, it is an additional process
      */
     public Clients(
             String addresses,
@@ -78,7 +78,7 @@ public final class Clients implements AutoCloseable {
             Recorder recorder) {
         this.addresses = addresses;
         this.logs = logs;
-        this.processes = hasWorkloads ? PROCESSES : 0;
+        this.processes = hasWorkloads ? PROCESSES + (python.isPresent() && urls.isPresent() ? 1 : 0) : 0;
         this.programs = programs;
         this.python = python;
         this.urls = urls;
@@ -106,10 +106,11 @@ public final class Clients implements AutoCloseable {
         int number = all.size() + 1;
         Program program = programs.apply(number);
         ClientProcess process;
-        if (number > 1 && python.isPresent()) {
-            process = startPython(given, PYTHON + number, program.arguments());
-        } else if (number > 1 && urls.isPresent() && given.equals(addresses)) {
+        boolean hasHttp = running.stream().anyMatch(other -> other.name().startsWith(HTTP));
+        if (number > 1 && urls.isPresent() && !hasHttp && given.equals(addresses)) {
             process = ClientProcess.start(urls.get(), logs, HTTP + number, program);
+        } else if (number > 1 && python.isPresent()) {
+            process = startPython(given, PYTHON + number, program.arguments());
         } else {
             process = ClientProcess.start(given, logs, "p" + number, program);
         }
