@@ -100,8 +100,8 @@ class LostMajorityTest {
             hasty.await(ConnectionState.CONNECTED);
             assertThat(patient.client().sessionId()).isEqualTo(patientSession);
             assertThat(hasty.client().sessionId()).isNotEqualTo(hastySession);
-            assertThat(patient.states())
-                    .startsWith(ConnectionState.CONNECTED, ConnectionState.SUSPENDED, ConnectionState.CONNECTED)
+            assertThat(patient.states()) // after a slow Welcome, a session begins as suspended
+                    .containsSequence(ConnectionState.CONNECTED, ConnectionState.SUSPENDED, ConnectionState.CONNECTED)
                     .doesNotContain(ConnectionState.LOST);
             assertThat(hasty.states())
                     .contains(ConnectionState.SUSPENDED)
