@@ -175,7 +175,14 @@ final class CallLink extends LocalStream {
                     keepAlives.headMap(frame.getKeepAlive().getNonce(), true);
             confirmed.values().forEach(each -> each.complete(Objects.requireNonNull(welcome), false));
             confirmed.clear();
-        } else if (!isEnded && !frame.hasNotice()) {
+        } else if (!frame.hasNotice()) {
+            // The next link reads the last sequence after the commands that this one has forwarded.
+            call.stream.window.closeThen(() -> thread.execute(() -> end(frame)));
+        }
+    }
+
+    private void end(ServerFrame frame) {
+        if (!isEnded) {
             isEnded = true;
             changed.accept(this);
             unsent.forEach(each -> each.call().complete(frame, false));

@@ -14,6 +14,7 @@ import io.holdfast.statemachine.access.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,6 +104,7 @@ final class RequestWindow implements WindowShare.Window {
     /** Part of this stream in {@link Totals#expected}. Only {@link #expect} writes it. */
     private volatile long expectedBytes;
 
+    private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
     private volatile boolean closed;
     private boolean revoked;
 
@@ -149,6 +151,9 @@ final class RequestWindow implements WindowShare.Window {
                 forwardAll();
             } catch (RuntimeException e) {
                 target.failed(e);
+            }
+            if (closed) {
+                stopped.complete(null);
             }
             served = calls.addAndGet(-served);
         } while (served != 0);
@@ -274,5 +279,11 @@ final class RequestWindow implements WindowShare.Window {
         closed = true;
         expect(0);
         pump();
+    }
+
+    /** Closes the window, and runs an action when no thread can forward a further command. */
+    void closeThen(Runnable action) {
+        close();
+        CompletableFuture<Void> unused = stopped.thenRun(action);
     }
 }

@@ -93,6 +93,27 @@ class RequestWindowTest {
         }
     }
 
+    @Test
+    void actionAfterClose_followsTheRequestThatIsBeingForwarded() {
+        RequestWindow[] window = new RequestWindow[1];
+        window[0] = new RequestWindow(
+                new Recorder() {
+                    @Override
+                    public void forward(Request request, Call<?, ?> call, int bytes, WindowShare share) {
+                        window[0].closeThen(() -> forwarded.add(0L));
+                        super.forward(request, call, bytes, share);
+                    }
+                },
+                sizes,
+                totals);
+        window[0].add(query(1));
+        window[0].add(query(2));
+
+        window[0].pump();
+
+        assertThat(forwarded).containsExactly(1L, 0L);
+    }
+
     private static Request query(long id) {
         return Request.newBuilder()
                 .setQuery(Query.newBuilder().setId(id).setNames(NamesQuery.getDefaultInstance()))
