@@ -2,8 +2,10 @@
 package io.holdfast.server.api;
 
 import com.google.common.net.InetAddresses;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.protocol.v1.CallBatch;
 import io.holdfast.protocol.v1.CallRequest;
 import io.holdfast.protocol.v1.CallResponse;
 import io.holdfast.protocol.v1.CallsGrpc;
@@ -22,6 +24,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** Receives the calls that other nodes pass to the leader. {@link CallGuard} has authenticated their callers. */
 final class CallService extends CallsGrpc.CallsImplBase {
+    /** Maximum number of calls in a batch. */
+    static final int BATCH_CALLS = 32;
+
+    /** Size up to which a response does not count, so that a large neighbour cannot displace that of a release. */
+    private static final int TINY_BYTES = 64;
+
     private final LeaderCalls calls;
     private final ClusterDirectory directory;
     private final BytePool requests;
@@ -38,25 +46,67 @@ final class CallService extends CallsGrpc.CallsImplBase {
     }
 
     @Override
-    public void call(CallRequest request, StreamObserver<CallResponse> responses) {
-        ServerCallStreamObserver<CallResponse> out = (ServerCallStreamObserver<CallResponse>) responses;
-        CompletableFuture<Boolean> ended = new CompletableFuture<>();
-        out.setOnCancelHandler(() -> ended.complete(false));
-        out.setOnCloseHandler(() -> ended.complete(true));
-        Login login = caller(CallGuard.login(), request.getAddress());
-        BytePool.Share unsent = answers.share(login.user());
-        CompletableFuture<Void> unused = run(login, request)
-                .thenAccept(response -> {
-                    try {
-                        unsent.resize(response.getSerializedSize());
-                        out.onNext(response);
-                    } catch (ApiError full) {
-                        out.onNext(refusal(String.valueOf(full.getMessage()), true));
-                    }
-                    out.onCompleted();
-                })
-                .handle((sent, failure) -> true)
-                .runAfterBoth(ended, () -> unsent.resize(0));
+    public void call(CallBatch batch, StreamObserver<CallResponse> responses) {
+        int count = batch.getCallsCount();
+        if (count < 1 || count > BATCH_CALLS) {
+            responses.onError(Status.INVALID_ARGUMENT
+                    .withDescription("A batch has 1 to " + BATCH_CALLS + " calls, not " + count + ".")
+                    .asException());
+            return;
+        }
+        Login login = CallGuard.login();
+        Responses out = new Responses((ServerCallStreamObserver<CallResponse>) responses, count, login.user());
+        for (int i = 0; i < count; i++) {
+            int index = i;
+            CallRequest request = batch.getCalls(index);
+            CompletableFuture<Void> unused = run(caller(login, request.getAddress()), request)
+                    .thenAccept(response -> out.send(index, response));
+        }
+    }
+
+    /** Responses to one batch. They count as unsent until gRPC has ended the call. Safe for any thread. */
+    private final class Responses {
+        private final ServerCallStreamObserver<CallResponse> out;
+        private final BytePool.Share unsent;
+        private int missing;
+        private long bytes;
+        private boolean isEnded;
+
+        Responses(ServerCallStreamObserver<CallResponse> out, int count, long user) {
+            this.out = out;
+            this.unsent = answers.share(user);
+            this.missing = count;
+            out.setOnCancelHandler(this::ended);
+            out.setOnCloseHandler(this::ended);
+        }
+
+        synchronized void send(int index, CallResponse response) {
+            if (isEnded) {
+                return;
+            }
+            out.onNext(counted(response).toBuilder().setIndex(index).build());
+            if (--missing == 0) {
+                out.onCompleted();
+            }
+        }
+
+        private CallResponse counted(CallResponse response) {
+            int size = response.getSerializedSize();
+            if (size > TINY_BYTES) {
+                try {
+                    unsent.resize(bytes + size);
+                    bytes += size;
+                } catch (ApiError full) {
+                    return refusal(String.valueOf(full.getMessage()), true);
+                }
+            }
+            return response;
+        }
+
+        private synchronized void ended() {
+            isEnded = true;
+            unsent.resize(0);
+        }
     }
 
     private CompletableFuture<CallResponse> run(Login login, CallRequest request) {

@@ -126,7 +126,7 @@ final class EventStream extends ServerCall<WatchRequest, byte[]> {
 
     private void subscribe(CallRequest call, LongConsumer then) {
         api.leader
-                .send(request, call, true)
+                .send(request, call, true, false)
                 .whenCompleteAsync(
                         (response, failure) -> {
                             ApiError error = failure != null

@@ -188,7 +188,7 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private CompletableFuture<Response> call(ApiRequest request, Translation translation, BytePool.Share unsent) {
-        CompletableFuture<CallResponse> answer = leader.send(request, translation.call(), translation.isRepeatable());
+        CompletableFuture<CallResponse> answer = leader.send(request, translation.call(), translation.isRepeatable(), translation.mayWait());
         CallRequest cancellation = translation.cancellation();
         if (cancellation != null) {
             answer = cancelledOnClose(request, cancellation, answer);
@@ -216,12 +216,12 @@ public final class HttpApi implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // nobody is left to receive the result
     private CompletableFuture<CallResponse> cancelledOnClose(
             ApiRequest request, CallRequest cancellation, CompletableFuture<CallResponse> answer) {
-        ChannelFutureListener cancel = closed -> leader.send(request, cancellation, true);
+        ChannelFutureListener cancel = closed -> leader.send(request, cancellation, true, false);
         request.connection().closeFuture().addListener(cancel);
         return answer.whenComplete((response, failure) -> {
             request.connection().closeFuture().removeListener(cancel);
             if (response != null && !response.getFrame().hasResults()) {
-                leader.send(request, cancellation, true);
+                leader.send(request, cancellation, true, false);
             }
         });
     }

@@ -41,14 +41,7 @@ final class LeaderRoute implements AutoCloseable {
     /** Time without a leader after which a call fails. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Less than the calls that the leader allows for one connection. Further ones would queue behind the waits. */
-    private static final int CALLS_PER_CONNECTION = 900;
-
     private static final int CHECK_MILLIS = 200;
-    private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
-    private static final CallResponse NO_LEADER = CallResponse.newBuilder()
-            .setFrame(ServerFrame.newBuilder().setNotLeader(NotLeader.getDefaultInstance()))
-            .build();
 
     private final NodeConfig config;
     private final LeaderCalls local;
@@ -57,9 +50,7 @@ final class LeaderRoute implements AutoCloseable {
     private volatile @Nullable Remote remote;
     private boolean isChecking;
 
-    /** @param calls has the number of a connection once for each of its calls */
-    private record Remote(
-            String node, String advertised, Endpoint address, PeerChannels channels, Multiset<Integer> calls) {}
+    private record Remote(String node, String advertised, RemoteLeader calls) {}
 
     LeaderRoute(NodeConfig config, LeaderCalls local, ClusterDirectory directory, Optional<PortTls> tls) {
         this.config = config;
@@ -69,8 +60,8 @@ final class LeaderRoute implements AutoCloseable {
     }
 
     /** Returns the answer, on the event loop. It is uncertain if any attempt was. */
-    CompletableFuture<CallResponse> send(ApiRequest caller, CallRequest call, boolean isRepeatable) {
-        Attempts attempts = new Attempts(caller, call, isRepeatable);
+    CompletableFuture<CallResponse> send(ApiRequest caller, CallRequest call, boolean isRepeatable, boolean mayWait) {
+        Attempts attempts = new Attempts(caller, call, isRepeatable, mayWait);
         attempts.next();
         return attempts.answer;
     }
@@ -81,14 +72,16 @@ final class LeaderRoute implements AutoCloseable {
         final ApiRequest caller;
         final CallRequest call;
         final boolean isRepeatable;
+        final boolean mayWait;
         boolean isUncertain;
         int failures;
         long failingSince;
 
-        Attempts(ApiRequest caller, CallRequest call, boolean isRepeatable) {
+        Attempts(ApiRequest caller, CallRequest call, boolean isRepeatable, boolean mayWait) {
             this.caller = caller;
             this.call = call;
             this.isRepeatable = isRepeatable;
+            this.mayWait = mayWait;
         }
 
         int millisLeft() {
@@ -102,7 +95,7 @@ final class LeaderRoute implements AutoCloseable {
             try {
                 CompletableFuture<Void> unused = (local.isServing()
                                 ? local.call(caller.login(), rest)
-                                : forward(caller, rest))
+                                : forward(caller, rest, mayWait))
                         .thenAcceptAsync(this::answered, caller.connection().eventLoop());
             } catch (RuntimeException e) {
                 answer.completeExceptionally(ApiError.of(e).uncertainIf(isUncertain));
@@ -125,53 +118,23 @@ final class LeaderRoute implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<CallResponse> forward(ApiRequest caller, CallRequest call) {
+    private CompletableFuture<CallResponse> forward(ApiRequest caller, CallRequest call, boolean mayWait) {
         EventLoop loop = caller.connection().eventLoop();
         if (!isChecking || remote == null) {
             findLeader();
         }
         Remote leader = remote;
         if (leader == null) {
-            return CompletableFuture.completedFuture(NO_LEADER);
+            return CompletableFuture.completedFuture(RemoteLeader.NO_LEADER);
         }
         String authorization = caller.credentials().authorization();
         if (authorization.isEmpty() && caller.login().user() != UserShares.NO_USER) {
             throw redirect(leader.node, caller.head().uri());
         }
-        int free = 0;
-        while (leader.calls.count(free) >= CALLS_PER_CONNECTION) {
-            free++;
-        }
-        Integer connection = free;
-        ListenableFuture<CallResponse> sent = CallsGrpc.newFutureStub(
-                        leader.channels.to(connection.toString(), leader.address))
-                .withInterceptors(Credentials.sending(forwarded(authorization)))
-                .withExecutor(loop)
-                .withMaxInboundMessageSize(4 * Limits.FRAME_BYTES)
-                .withDeadlineAfter(call.getWaitMillis() + 2_000L, TimeUnit.MILLISECONDS)
-                .call(call.toBuilder().setAddress(caller.login().address()).build());
-        leader.calls.add(connection);
+        CallRequest fromCaller = call.toBuilder().setAddress(caller.login().address()).build();
+        CompletableFuture<CallResponse> answer = leader.calls.send(authorization, fromCaller, mayWait, loop);
         checkLater(loop);
-        CompletableFuture<CallResponse> answer = new CompletableFuture<>();
-        sent.addListener(
-                () -> {
-                    leader.calls.remove(connection);
-                    try {
-                        answer.complete(Futures.getDone(sent));
-                    } catch (ExecutionException e) {
-                        answer.complete(failed(Status.fromThrowable(e)));
-                    }
-                },
-                Runnable::run);
         return answer;
-    }
-
-    /**
-     * Returns the header for the leader. Without one, it would take the certificate of this node for that of the
-     * caller, and gRPC drops a header with a tab or another control character.
-     */
-    private static String forwarded(String authorization) {
-        return authorization.isEmpty() ? "None" : UNPRINTABLE.replaceFrom(authorization, ' ');
     }
 
     private ApiError redirect(String leader, String uri) {
@@ -184,23 +147,10 @@ final class LeaderRoute implements AutoCloseable {
                 .orElseGet(() -> ApiError.unavailable(detail));
     }
 
-    private static CallResponse failed(Status status) {
-        StreamRefused.Builder refused = StreamRefused.newBuilder().setDetail(String.valueOf(status.getDescription()));
-        CallResponse.Builder response = NO_LEADER.toBuilder();
-        switch (status.getCode()) {
-            case UNIMPLEMENTED -> response.setFrame(LeaderCalls.unsupported());
-            case UNAUTHENTICATED -> response.getFrameBuilder().setRefused(refused.setUnauthenticated(true));
-            case RESOURCE_EXHAUSTED ->
-                response.setUncertain(true).getFrameBuilder().setRefused(refused.setRetry(true));
-            default -> response.setUncertain(!(status.getCause() instanceof ConnectException));
-        }
-        return response.build();
-    }
-
     /** Follows the leader while calls are open, because a leader that hangs ends none of them. */
     private void checkLater(EventLoop loop) {
         Remote leader = remote;
-        if (!isChecking && leader != null && !leader.calls.isEmpty()) {
+        if (!isChecking && leader != null && !leader.calls.isIdle()) {
             isChecking = true;
             Future<?> unused = loop.schedule(
                     () -> {
@@ -225,9 +175,7 @@ final class LeaderRoute implements AutoCloseable {
                 remote = new Remote(
                         hint.getLeader(),
                         hint.getLeaderAddress(),
-                        address,
-                        new PeerChannels(tls, HostAddresses.SYSTEM),
-                        HashMultiset.create());
+                        new RemoteLeader(address, new PeerChannels(tls, HostAddresses.SYSTEM)));
             }
         }
     }
@@ -238,7 +186,7 @@ final class LeaderRoute implements AutoCloseable {
         Remote known = remote;
         remote = null;
         if (known != null) {
-            known.channels.close();
+            known.calls.close();
         }
     }
 }

@@ -171,6 +171,10 @@ final class Translation {
                 || command.getOperationCase() == Command.OperationCase.OPERATION_NOT_SET;
     }
 
+    boolean mayWait() {
+        return reader.waitNanos() > 0;
+    }
+
     /** Returns the call that ends a wait which its caller cannot continue; null for other requests. */
     @Nullable
     CallRequest cancellation() {
@@ -181,7 +185,7 @@ final class Translation {
 
     /** Returns whether the caller must repeat the request to continue its wait. */
     boolean stillWaits(CallResponse response) {
-        return !response.hasFrame() && hasOwnKey && reader.waitNanos() > 0;
+        return !response.hasFrame() && hasOwnKey && mayWait();
     }
 
     boolean isRead() {

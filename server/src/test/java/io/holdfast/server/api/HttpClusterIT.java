@@ -96,6 +96,35 @@ class HttpClusterIT {
     }
 
     @Test
+    void callsThatAFollowerForwardsTogether_getTheirOwnAnswers() throws IOException {
+        List<Http> calls = new ArrayList<>();
+        try (LocalCluster cluster = new LocalCluster(
+                        Configs.of("http", folder, 2).electionMin(Duration.ofSeconds(4)))
+                .startAll()
+                .awaitReady()) {
+            Caller api = at(cluster, cluster.follower());
+            int count = 3 * CallService.BATCH_CALLS;
+            for (int i = 0; i < count; i++) {
+                calls.add(api.begin("dict/put", "{'name':'d','create':{},'key':" + i + ",'value':'v" + i + "'}"));
+            }
+            for (Http call : calls) {
+                call.answer().ok();
+            }
+            for (int i = 0; i < count; i++) { // the leader answers queries and commands at different times
+                String body = "{'name':'d','key':" + i + "}";
+                calls.get(i).write(api.request(i % 2 == 0 ? "POST /v1/dict/get" : "POST /v1/dict/remove", body));
+            }
+            for (int i = 0; i < count; i++) {
+                assertThat(calls.get(i).answer().json().toString()).contains("\"v" + i + "\"");
+            }
+        } finally {
+            for (Http each : calls) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
     @Tag("nightly")
     void healthAndReleases_areServed_while5000CallersWait() throws IOException {
         List<Http> waiting = new ArrayList<>();
