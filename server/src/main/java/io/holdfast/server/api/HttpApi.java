@@ -188,7 +188,8 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private CompletableFuture<Response> call(ApiRequest request, Translation translation, BytePool.Share unsent) {
-        CompletableFuture<CallResponse> answer = leader.send(request, translation.call(), translation.isRepeatable(), translation.mayWait());
+        CompletableFuture<CallResponse> answer =
+                leader.send(request, translation.call(), translation.isRepeatable(), translation.mayWait());
         CallRequest cancellation = translation.cancellation();
         if (cancellation != null) {
             answer = cancelledOnClose(request, cancellation, answer);

@@ -1,21 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.api;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
-import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.ListenableFuture;
-import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.CallRequest;
 import io.holdfast.protocol.v1.CallResponse;
-import io.holdfast.protocol.v1.CallsGrpc;
 import io.holdfast.protocol.v1.NotLeader;
-import io.holdfast.protocol.v1.ServerFrame;
-import io.holdfast.protocol.v1.StreamRefused;
-import io.holdfast.server.access.Credentials;
 import io.holdfast.server.access.UserShares;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.Endpoint;
@@ -25,10 +14,8 @@ import io.holdfast.server.discovery.PeerChannels;
 import io.holdfast.server.gateway.stream.ClusterDirectory;
 import io.holdfast.server.gateway.stream.LeaderCalls;
 import io.holdfast.server.tls.PortTls;
-import java.net.ConnectException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +118,8 @@ final class LeaderRoute implements AutoCloseable {
         if (authorization.isEmpty() && caller.login().user() != UserShares.NO_USER) {
             throw redirect(leader.node, caller.head().uri());
         }
-        CallRequest fromCaller = call.toBuilder().setAddress(caller.login().address()).build();
+        CallRequest fromCaller =
+                call.toBuilder().setAddress(caller.login().address()).build();
         CompletableFuture<CallResponse> answer = leader.calls.send(authorization, fromCaller, mayWait, loop);
         checkLater(loop);
         return answer;
