@@ -56,6 +56,7 @@ final class RequestReader {
     private final boolean hasSession;
     private long waitNanos;
     private Holds.@Nullable Hold hold;
+    private boolean selectsHeldLock;
 
     RequestReader(String cluster, boolean hasSession) {
         this.cluster = cluster;
@@ -70,6 +71,11 @@ final class RequestReader {
     /** Returns the lock in the field {@code hold}; 0 if the request has none. */
     long heldLock() {
         return hold == null ? 0 : hold.lock();
+    }
+
+    /** Returns whether the request selects the lock of its hold by the id. Steps of a transaction do not count. */
+    boolean selectsHeldLock() {
+        return selectsHeldLock;
     }
 
     static Fields parse(ByteString body) {
@@ -181,6 +187,8 @@ final class RequestReader {
         } else {
             throw ApiError.invalid(path + "name", "the field is missing");
         }
+        selectsHeldLock =
+                path.isEmpty() && held != null && outer.getField(object).equals(held.lock());
     }
 
     /** Reads a field of an operation. Those for holds and waits have rules of their own. */

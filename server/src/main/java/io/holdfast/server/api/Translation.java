@@ -202,8 +202,7 @@ final class Translation {
             return Map.of();
         }
         ApiError error = error(call, frame);
-        boolean isForHold = reader.heldLock() != 0 && command.getLock().getObject() == reader.heldLock();
-        if (error != null && error.status == 404 && isForHold) {
+        if (error != null && error.status == 404 && reader.selectsHeldLock()) {
             throw new ApiError(409, "NOT_HELD", "The hold has ended."); // a free key of a table has no lock
         }
         if (error != null) {
