@@ -5,6 +5,7 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.MemberStatus;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the highest cluster version that all members agree to. */
@@ -22,5 +23,20 @@ public final class VersionAgreement {
                         .orElse(ClusterVersions.FIRST))
                 .min()
                 .orElse(ClusterVersions.FIRST);
+    }
+
+    /**
+     * Returns the same, but asks once more if an answer is missing. The first call of a node that starts may miss its
+     * deadline, and as a leader, that node would refuse the features of all later versions.
+     */
+    public static int of(
+            List<MemberStatus> members, Identity self, List<Identity> others, Supplier<List<Identity>> again) {
+        boolean isComplete = others.size() + 1 >= members.size();
+        return of(
+                members,
+                self,
+                isComplete
+                        ? others
+                        : Stream.concat(others.stream(), again.get().stream()).toList());
     }
 }

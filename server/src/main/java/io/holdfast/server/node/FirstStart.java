@@ -41,7 +41,7 @@ record FirstStart(
             ClusterBootstrap.Decision decision = bootstrap.decide(answers);
             if (decision.state() == NodeState.MEMBER) {
                 becomeMember(decision, answers);
-                version.accept(VersionAgreement.of(members(decision), view.identity(), answers));
+                version.accept(VersionAgreement.of(members(decision), view.identity(), answers, others));
                 return decision;
             }
             if (decision.state() != NodeState.FORMING && !folder.restoredOn().isEmpty()) {

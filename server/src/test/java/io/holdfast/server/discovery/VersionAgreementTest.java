@@ -2,6 +2,7 @@
 package io.holdfast.server.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.holdfast.protocol.v1.Identity;
 import io.holdfast.protocol.v1.MemberStatus;
@@ -10,6 +11,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VersionAgreementTest {
+    private static final List<MemberStatus> MEMBERS = Stream.of("n1", "n2")
+            .map(name -> MemberStatus.newBuilder().setNode(name).setIncarnation("a").build())
+            .toList();
+
     private static Identity node(String name, String incarnation, int version) {
         return Identity.newBuilder()
                 .setNode(name)
@@ -19,13 +24,16 @@ class VersionAgreementTest {
     }
 
     private static int agreed(Identity... others) {
-        List<MemberStatus> members = Stream.of("n1", "n2")
-                .map(name -> MemberStatus.newBuilder()
-                        .setNode(name)
-                        .setIncarnation("a")
-                        .build())
-                .toList();
-        return VersionAgreement.of(members, node("n1", "a", 3), List.of(others));
+        return VersionAgreement.of(MEMBERS, node("n1", "a", 3), List.of(others));
+    }
+
+    @Test
+    void missingAnswer_isRequestedOnceMore() {
+        Identity self = node("n1", "a", 3);
+        List<Identity> late = List.of(node("n2", "a", 3));
+        assertThat(VersionAgreement.of(MEMBERS, self, List.of(), () -> late)).isEqualTo(3);
+        assertThat(VersionAgreement.of(MEMBERS, self, List.of(), List::of)).isEqualTo(1);
+        assertThat(VersionAgreement.of(MEMBERS, self, late, () -> fail("asked again"))).isEqualTo(3);
     }
 
     @Test
