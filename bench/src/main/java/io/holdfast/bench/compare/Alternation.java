@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Measures two systems in turn, so that a change in the speed of the machine affects both. */
 record Alternation(Deployment ours, Deployment theirs, int pairs, boolean isWarm, Report report) {
     private static final long IDLE_MILLIS = 10_000;
-    private static final int COMMANDS = 21;
+    private static final int COMMANDS = 51;
 
     void measure(Load load, long millis) throws IOException {
         List<Pair> quietest = quietest(load, millis);

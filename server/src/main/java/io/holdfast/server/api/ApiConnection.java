@@ -14,12 +14,14 @@ import io.grpc.netty.shaded.io.netty.handler.codec.TooLongFrameException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.holdfast.server.access.Credentials;
 import io.holdfast.server.access.Login;
@@ -50,6 +52,13 @@ final class ApiConnection extends ChannelInboundHandlerAdapter {
 
     /** Bytes that each element of a list or map adds to the size of a body, because it is an object on the heap. */
     private static final int PART_BYTES = 16;
+
+    // Netty hashes and encodes a String again for each answer.
+    private static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
+    private static final AsciiString CONTENT_LENGTH = AsciiString.cached("Content-Length");
+    private static final AsciiString CONNECTION = AsciiString.cached("Connection");
+    private static final AsciiString TYPE_OPTIONS = AsciiString.cached("X-Content-Type-Options");
+    private static final AsciiString NO_SNIFF = AsciiString.cached("nosniff");
 
     private enum State {
         READING,
@@ -295,10 +304,10 @@ final class ApiConnection extends ChannelInboundHandlerAdapter {
                 HttpResponseStatus.valueOf(response.status()),
                 Unpooled.wrappedBuffer(response.body().toByteArray()));
         full.headers()
-                .add("Content-Type", "application/json")
-                .addInt("Content-Length", response.body().size())
-                .add("Connection", staysOpen ? "keep-alive" : "close")
-                .add("X-Content-Type-Options", "nosniff");
+                .add(CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
+                .addInt(CONTENT_LENGTH, response.body().size())
+                .add(CONNECTION, staysOpen ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE)
+                .add(TYPE_OPTIONS, NO_SNIFF);
         if (!staysOpen) { // caches keep no answer to a POST, and each GET closes
             full.headers().add("Cache-Control", "no-store");
         }

@@ -10,6 +10,7 @@ import io.holdfast.protocol.v1.CallRequest;
 import io.holdfast.protocol.v1.CallResponse;
 import io.holdfast.protocol.v1.CallsGrpc;
 import io.holdfast.protocol.v1.Member;
+import io.holdfast.protocol.v1.ResponseBatch;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.access.Login;
@@ -30,6 +31,9 @@ final class CallService extends CallsGrpc.CallsImplBase {
     /** Size up to which a response does not count, so that a large neighbour cannot displace that of a release. */
     private static final int TINY_BYTES = 64;
 
+    /** Size above which a response ends its message, which therefore has room for it. */
+    private static final int SHARING_BYTES = 2 << 10;
+
     private final LeaderCalls calls;
     private final ClusterDirectory directory;
     private final BytePool requests;
@@ -46,7 +50,7 @@ final class CallService extends CallsGrpc.CallsImplBase {
     }
 
     @Override
-    public void call(CallBatch batch, StreamObserver<CallResponse> responses) {
+    public void call(CallBatch batch, StreamObserver<ResponseBatch> responses) {
         int count = batch.getCallsCount();
         if (count < 1 || count > BATCH_CALLS) {
             responses.onError(Status.INVALID_ARGUMENT
@@ -55,7 +59,7 @@ final class CallService extends CallsGrpc.CallsImplBase {
             return;
         }
         Login login = CallGuard.login();
-        Responses out = new Responses((ServerCallStreamObserver<CallResponse>) responses, count, login.user());
+        Responses out = new Responses((ServerCallStreamObserver<ResponseBatch>) responses, count, login.user());
         for (int i = 0; i < count; i++) {
             int index = i;
             CallRequest request = batch.getCalls(index);
@@ -64,15 +68,19 @@ final class CallService extends CallsGrpc.CallsImplBase {
         }
     }
 
-    /** Responses to one batch. They count as unsent until gRPC has ended the call. Safe for any thread. */
+    /**
+     * Responses to one batch. Those that are ready together share a message. They count as unsent until gRPC has ended
+     * the call. Safe for any thread.
+     */
     private final class Responses {
-        private final ServerCallStreamObserver<CallResponse> out;
+        private final ServerCallStreamObserver<ResponseBatch> out;
+        private final ResponseBatch.Builder ready = ResponseBatch.newBuilder();
         private final BytePool.Share unsent;
         private int missing;
         private long bytes;
         private boolean isEnded;
 
-        Responses(ServerCallStreamObserver<CallResponse> out, int count, long user) {
+        Responses(ServerCallStreamObserver<ResponseBatch> out, int count, long user) {
             this.out = out;
             this.unsent = answers.share(user);
             this.missing = count;
@@ -84,9 +92,21 @@ final class CallService extends CallsGrpc.CallsImplBase {
             if (isEnded) {
                 return;
             }
-            out.onNext(counted(response).toBuilder().setIndex(index).build());
+            ready.addResponses(counted(response).toBuilder().setIndex(index));
             if (--missing == 0) {
+                flush();
                 out.onCompleted();
+            } else if (response.getSerializedSize() > SHARING_BYTES) {
+                flush();
+            } else if (ready.getResponsesCount() == 1) {
+                calls.execute(this::flush);
+            }
+        }
+
+        private synchronized void flush() {
+            if (!isEnded && ready.getResponsesCount() > 0) {
+                out.onNext(ready.build());
+                ready.clear();
             }
         }
 

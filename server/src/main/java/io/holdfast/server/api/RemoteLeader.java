@@ -5,6 +5,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.CallBatch;
@@ -12,6 +13,7 @@ import io.holdfast.protocol.v1.CallRequest;
 import io.holdfast.protocol.v1.CallResponse;
 import io.holdfast.protocol.v1.CallsGrpc;
 import io.holdfast.protocol.v1.NotLeader;
+import io.holdfast.protocol.v1.ResponseBatch;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.access.Credentials;
@@ -24,13 +26,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Sends calls to the {@link CallService} of one leader. A call of gRPC costs more than a small request, so requests
- * with the same credentials share one if the event loop reads them in the same turn. Only that loop uses this class,
- * until it is closed.
+ * with the same credentials share one if they arrive in the same turn of the event loop, or while earlier batches are
+ * in flight. Only that loop uses this class, until it is closed.
  */
 final class RemoteLeader implements AutoCloseable {
     /** Answer to a call that has reached no leader. */
@@ -44,6 +46,12 @@ final class RemoteLeader implements AutoCloseable {
     /** Size above which a request goes alone. */
     private static final int SMALL_BYTES = 2 << 10;
 
+    /** Shared batches in flight, above which the next one fills. The leader has as many small entries in flight. */
+    private static final int MAX_IN_FLIGHT = 2;
+
+    /** Longest time for which a batch fills, so that slow calls do not hold up others. */
+    private static final int FILL_MILLIS = 10;
+
     private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
 
     private final Endpoint address;
@@ -54,6 +62,9 @@ final class RemoteLeader implements AutoCloseable {
 
     /** Batches that have room and are not sent yet, by their credentials. */
     private final Map<String, Batch> filling = new HashMap<>();
+
+    /** Has the credentials of each shared batch that is sent and has not ended. */
+    private final Multiset<String> inFlight = HashMultiset.create();
 
     private volatile boolean isClosed;
 
@@ -71,35 +82,43 @@ final class RemoteLeader implements AutoCloseable {
      *
      * @param mayWait true sends the call alone, because the leader counts all responses of a batch until the last one
      */
-    CompletableFuture<CallResponse> send(String authorization, CallRequest call, boolean mayWait, Executor loop) {
+    CompletableFuture<CallResponse> send(String authorization, CallRequest call, boolean mayWait, EventLoop loop) {
         if (mayWait || !call.getFrame().hasRequests() || call.getSerializedSize() > SMALL_BYTES) {
-            Batch alone = new Batch(authorization);
+            Batch alone = new Batch(authorization, loop);
             CompletableFuture<CallResponse> answer = alone.add(call);
-            alone.send(loop);
+            alone.send();
             return answer;
         }
-        Batch batch = filling.get(authorization);
-        if (batch == null || batch.answers.size() == CallService.BATCH_CALLS) {
-            Batch next = new Batch(authorization);
-            loop.execute(() -> {
-                filling.remove(authorization, next);
-                next.send(loop);
-            });
-            filling.put(authorization, next);
-            batch = next;
+        Batch batch = filling.computeIfAbsent(authorization, absent -> beginBatch(authorization, loop));
+        CompletableFuture<CallResponse> answer = batch.add(call);
+        if (batch.answers.size() == CallService.BATCH_CALLS) {
+            batch.stopFilling();
         }
-        return batch.add(call);
+        return answer;
     }
 
-    private final class Batch implements StreamObserver<CallResponse> {
+    private Batch beginBatch(String authorization, EventLoop loop) {
+        Batch batch = new Batch(authorization, loop);
+        if (inFlight.count(authorization) < MAX_IN_FLIGHT) {
+            loop.execute(batch::stopFilling);
+        } else {
+            Future<?> unused = loop.schedule(batch::stopFilling, FILL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        return batch;
+    }
+
+    private final class Batch implements StreamObserver<ResponseBatch> {
         final List<CompletableFuture<CallResponse>> answers = new ArrayList<>();
         private final CallBatch.Builder calls = CallBatch.newBuilder();
         private final String authorization;
+        private final EventLoop loop;
         private int waitMillis;
         private int connection;
+        private boolean isShared;
 
-        Batch(String authorization) {
+        Batch(String authorization, EventLoop loop) {
             this.authorization = authorization;
+            this.loop = loop;
         }
 
         CompletableFuture<CallResponse> add(CallRequest call) {
@@ -110,7 +129,16 @@ final class RemoteLeader implements AutoCloseable {
             return answer;
         }
 
-        void send(Executor loop) {
+        /** Sends a shared batch, unless that has happened. */
+        void stopFilling() {
+            if (filling.remove(authorization, this)) {
+                isShared = true;
+                inFlight.add(authorization);
+                send();
+            }
+        }
+
+        void send() {
             if (isClosed) {
                 answers.forEach(answer -> answer.complete(NO_LEADER));
                 return;
@@ -132,8 +160,10 @@ final class RemoteLeader implements AutoCloseable {
         }
 
         @Override
-        public void onNext(CallResponse response) {
-            answers.get(response.getIndex()).complete(response);
+        public void onNext(ResponseBatch responses) {
+            for (CallResponse response : responses.getResponsesList()) {
+                answers.get(response.getIndex()).complete(response);
+            }
         }
 
         @Override
@@ -149,6 +179,13 @@ final class RemoteLeader implements AutoCloseable {
         private void end(CallResponse forUnanswered) {
             running.remove(connection);
             answers.forEach(answer -> answer.complete(forUnanswered));
+            if (isShared) {
+                inFlight.remove(authorization);
+                Batch next = filling.get(authorization);
+                if (next != null && inFlight.count(authorization) < MAX_IN_FLIGHT) {
+                    next.stopFilling();
+                }
+            }
         }
     }
 

@@ -105,7 +105,8 @@ public final class LeaderCalls implements AutoCloseable {
         return result;
     }
 
-    private void execute(Runnable task) {
+    /** Runs a task that does not block, after the answers that are due have been completed. */
+    public void execute(Runnable task) {
         try {
             thread.execute(task);
         } catch (RejectedExecutionException e) {
