@@ -2,6 +2,7 @@
 """Iterators that read ahead, and direct and pipelined writes."""
 
 import multiprocessing
+import pickle
 import queue
 import threading
 
@@ -9,7 +10,7 @@ import pytest
 from nodes import until
 
 from holdfast._core import pb
-from holdfast.managers import Manager, ShutDown, _pipeline, _proxy, _runner
+from holdfast.managers import Manager, ShutDown, _anchor, _pipeline, _proxy, _runner
 
 fork = multiprocessing.get_context("fork")
 
@@ -59,6 +60,7 @@ def test_direct_writes_are_the_commands_of_the_clients_operations(endpoints, mon
     with Manager(endpoints=endpoints) as manager:
         entries, items, jobs = manager.dict(), manager.list(), manager.Queue()
         keys = [None, True, -1, 1 << 70, 1.0, 1j, "é", "\udc80", (1, "a")]
+        keys += [(1 << bits) - less for bits in range(65) for less in (0, 1)]
         keys += [each * size for each in ("x", b"x") for size in (*range(130), *range(16_360, 16_390))]
         for key, value in [*zip(keys, keys, strict=True), ("proxy", [items])]:
             entries[key] = value
@@ -70,6 +72,20 @@ def test_direct_writes_are_the_commands_of_the_clients_operations(endpoints, mon
                 jobs._referent.shared.put.step(value)._request,
             ]
             assert sent[-3:] == [(each.message.SerializeToString(), each.waits) for each in expected]
+
+
+def test_put_of_scalars_is_a_call_like_any_other(endpoints):
+    with Manager(endpoints=endpoints) as manager:
+        entries = manager.dict()
+        for n in range(20):
+            entries[n] = n
+        keys, calls = iter(entries), _anchor.activity.calls
+        entries["new"] = b""
+        assert _anchor.activity.calls > calls
+        pytest.raises(RuntimeError, next, keys)
+        pickle.loads(pickle.dumps(entries.__setitem__))(0, "text")
+        assert entries.copy() == {**{n: n for n in range(20)}, "new": b"", 0: "text"}
+    pytest.raises(BrokenPipeError, entries.__setitem__, 0, 0)
 
 
 def test_writes_are_merged_and_precede_the_next_read(manager, gate, requests):

@@ -7,9 +7,7 @@ Each equals the command of its operation. A plan and its messages would take muc
 from holdfast._core import pb
 from holdfast._core.fields import nest, varint
 
-_DICT, _LIST, _QUEUE = (
-    varint(pb.Command.DESCRIPTOR.fields_by_name[kind].number << 3 | 2) for kind in ("dict", "list", "queue")
-)
+_DICT, _LIST, _QUEUE = (pb.Command.DESCRIPTOR.fields_by_name[kind].number for kind in ("dict", "list", "queue"))
 _DICT_PUT, _LIST_EXTEND, _QUEUE_PUT = (
     command.DESCRIPTOR.fields_by_name[verb].number
     for command, verb in ((pb.DictCommand, "put"), (pb.ListCommand, "extend"), (pb.QueueCommand, "put"))
@@ -17,17 +15,12 @@ _DICT_PUT, _LIST_EXTEND, _QUEUE_PUT = (
 
 
 def dict_put(object_id: int, key: bytes, value: bytes) -> bytes:
-    return _command(_DICT, object_id, nest(_DICT_PUT, nest(1, key) + nest(2, value)))
+    return nest(_DICT, b"\x08" + varint(object_id) + nest(_DICT_PUT, nest(1, key) + nest(2, value)))
 
 
 def list_append(object_id: int, value: bytes) -> bytes:
-    return _command(_LIST, object_id, nest(_LIST_EXTEND, nest(1, value)))
+    return nest(_LIST, b"\x08" + varint(object_id) + nest(_LIST_EXTEND, nest(1, value)))
 
 
 def queue_put(object_id: int, value: bytes, owner: int) -> bytes:
-    return _command(_QUEUE, object_id, nest(_QUEUE_PUT, nest(1, value) + b"\x18" + varint(owner)))
-
-
-def _command(kind: bytes, object_id: int, operation: bytes) -> bytes:
-    body = b"\x08" + varint(object_id) + operation
-    return kind + varint(len(body)) + body
+    return nest(_QUEUE, b"\x08" + varint(object_id) + nest(_QUEUE_PUT, nest(1, value) + b"\x18" + varint(owner)))

@@ -17,9 +17,22 @@ _NULL: bytes = pb.Value(null=pb.NULL_VALUE).SerializeToString()
 _BOOLEANS: list[bytes] = [pb.Value(boolean=each).SerializeToString() for each in (False, True)]
 _ENDS = {kind: pb.ListValue(flavor=flavor).SerializeToString() for kind, flavor in FLAVORS.items()}
 _real = struct.Struct("<cd").pack
+_FIELD_BYTES = 11  # a tag and the longest varint
 _SHORT = 128  # a smaller length has one byte
 _FIRST, _SECOND, _TEXTS = ([bytes([field << 3 | 2, size]) for size in range(_SHORT)] for field in (1, 2, TEXT))
 _SMALL = [b"\x18" + varint(number << 1) for number in range(1024)]
+
+
+def scalar(obj: object, limit: int) -> bytes | None:
+    """Returns the Value of bytes, ASCII text or a natural number of 63 bits, if `limit` bytes certainly hold it.
+
+    Keys of these types have the same form as values.
+    """
+    if type(obj) is bytes:
+        return nest(BINARY, obj) if len(obj) + _FIELD_BYTES <= limit else None
+    if type(obj) is str:
+        return nest(TEXT, obj.encode()) if len(obj) + _FIELD_BYTES <= limit and obj.isascii() else None
+    return b"\x18" + varint(obj << 1) if type(obj) is int and 0 <= obj < 1 << 63 and _FIELD_BYTES <= limit else None
 
 
 class Writer:

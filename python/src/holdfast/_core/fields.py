@@ -1,20 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """The wire format of protobuf, for paths on which building a message costs too much."""
 
-
-def nest(field: int, message: bytes) -> bytes:
-    """Encodes a serialized message as a field below 16. This saves parsing each request again."""
-    size = len(message)
-    if size < 128:
-        return b"%c%c%b" % (field << 3 | 2, size, message)
-    if size < 1 << 14:
-        return b"%c%c%c%b" % (field << 3 | 2, size & 127 | 128, size >> 7, message)
-    return b"%c%b%b" % (field << 3 | 2, varint(size), message)
+_LAST = [bytes([bits]) for bits in range(128)]
+_MORE = [bytes([bits | 128]) for bits in range(128)]
 
 
 def varint(number: int) -> bytes:
+    """Encodes a number that is not negative."""
     if number < 128:
-        return b"%c" % number
+        return _LAST[number]
     if number < 1 << 14:
-        return b"%c%c" % (number & 127 | 128, number >> 7)
-    return b"%c%c%b" % (number & 127 | 128, number >> 7 & 127 | 128, varint(number >> 14))
+        return _MORE[number & 127] + _LAST[number >> 7]
+    return _MORE[number & 127] + _MORE[number >> 7 & 127] + varint(number >> 14)
+
+
+_TAGS = [varint(field << 3 | 2) for field in range(64)]
+
+
+def nest(field: int, message: bytes) -> bytes:
+    """Encodes a serialized message as a field below 64. This saves parsing each request again."""
+    size = len(message)
+    return _TAGS[field] + (_LAST[size] if size < 128 else varint(size)) + message

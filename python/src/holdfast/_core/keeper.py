@@ -47,6 +47,7 @@ class Keeper:
         self.kept_tags: set[int] = set()
         """Tags of the bound entries that pass from a lost session to the next one."""
         self.close_by: float | None = None
+        self.loan: Loan | None = None
         self._settings = settings
         self._ledger = Ledger(self.session, settings.max_queued)
         self._threads: list[threading.Thread] = []
@@ -54,7 +55,6 @@ class Keeper:
         self._bell: Bell | None = None
         self._stream: Stream | None = None
         self._heartbeat: Heartbeat | None = None  # set while the stream is welcomed
-        self._loan: Loan | None = None
         self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
         self._lost: dict[str, object] = {}
         self._reported = SessionState.LOST
@@ -179,7 +179,7 @@ class Keeper:
         return self._ledger.is_idle() and stream.queued == stream.written and not (stream.failure or self.close_by)
 
     def _lend(self, stream: Stream, heartbeat: Heartbeat, bell: Bell, poll: polls.Poll) -> None:
-        loan = self._loan = self._loan or Loan(stream, bell, self._ledger)
+        loan = self.loan = self.loan or Loan(stream, bell, self._ledger)
         self.session.run_directly = loan.run
         poll.unregister(stream.wire.fileno())
         heartbeat.use()
@@ -365,7 +365,7 @@ class Keeper:
                 self._keep_open(stream)
             else:
                 stream.close()
-        self._stream, self._heartbeat, self._loan, self._sent_close = None, None, None, False
+        self._stream, self._heartbeat, self.loan, self._sent_close = None, None, None, False
         self._ledger.deliver()
 
     def _keep_open(self, stream: Stream | None) -> None:

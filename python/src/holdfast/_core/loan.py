@@ -4,11 +4,14 @@
 from __future__ import annotations
 
 import itertools
+import os
 import threading
+import time
 from typing import Any
 
-from holdfast._core import polls
-from holdfast._core.call import WAIT, Call
+from holdfast._core import pb, polls
+from holdfast._core.call import COMMAND, WAIT, Call
+from holdfast._core.fields import varint
 from holdfast._core.ledger import Ledger, command_request, nest, query_request
 from holdfast._core.stream import Stream
 from holdfast._core.wire import Bell
@@ -17,6 +20,8 @@ LOAN_SECONDS = 0.1
 """Time after which the session thread takes an unused connection back."""
 _ANSWER_MILLIS = 50
 _RETURN_STEPS, _STEP_SECONDS = 5, 0.1
+_REPLY_MARGIN_BYTES = 256  # a reply has the previous value, and a small buffer needs no `malloc`
+_LEARNED_BYTES = 2 << 10
 _ids = itertools.count(1 << 62)  # above those of the ledger
 
 
@@ -32,6 +37,10 @@ class Loan:
         self.answered_at = 0.0
         """Start of the last call that this loan has finished, or 0."""
         self._stream, self._bell, self._ledger = stream, bell, ledger
+        self._session, self._process, self._connected_until = ledger.session, os.getpid(), 0.0
+        self._spare: Call | None = None  # stands for one `write` after another, until one of them needs it
+        self._written = Call(self._session, COMMAND, b"")  # stands for each finished `write`
+        self._written.settle(None)
         self._readable = stream.wire.fileno(), polls.READ
         self._open = self._torn = self._revoked = False
         self._last: tuple[Call, int, bytes] | None = None
@@ -42,6 +51,7 @@ class Loan:
         self._poll.register(bell.reader, polls.READ)  # the request of another thread must not wait
 
     def lend(self) -> None:
+        self._connected_until = self._session.connected_until
         self._open, self.answered_at, self.frames = True, 0.0, []
         self._mutex.release()
 
@@ -66,6 +76,64 @@ class Loan:
         finally:
             self._mutex.release()
 
+    def write(self, command: bytes, waits: bool) -> bool:
+        """Runs a command that takes nothing returnable, and discards its reply. Raises as `Call.result` does.
+
+        This is a shortcut for `Session.send_bytes` after another command of this loan. The processor's caches are cold
+        after each round trip, so it reuses one call and parses no known reply. Returns False if it has sent nothing.
+        """
+        session, stream, now, call = self._session, self._stream, time.monotonic(), None
+        if now >= self._connected_until or len(command) > session.direct_bytes or self._process != os.getpid():
+            return False
+        if not (self._open and self._mutex.acquire(False)):
+            return False
+        try:
+            try:
+                last = self._last
+                if not self._open or self._torn or session.inbox or last is None or not last[0]._done:
+                    return False
+                spare, self._spare = self._spare, None
+                call = spare or Call(session, COMMAND, b"")
+                call.sort, call.body = WAIT if waits else COMMAND, command
+                call.started = session.awaited_at = now
+                number = last[1] + 1
+                sequence = varint(number)
+                request = nest(1, command + b"\x08" + sequence + b"\x10" + varint(last[1]))
+                self._torn = True
+                self._last = call, number, request
+                if self._revoked:  # see `_command`
+                    session.post(call)
+                else:
+                    stream.send(nest(2, nest(1, request)))
+                    stream.flush()
+                    self._torn = False
+                    frames: list[Any] | None = []
+                    if stream.queued == stream.written and self._poll.poll(_ANSWER_MILLIS):
+                        self._torn = True
+                        frames = stream.skip(sequence, len(request) + _REPLY_MARGIN_BYTES)
+                    if frames is None:
+                        self._last = self._written, number, b""
+                        spare, call = call, None  # an interrupt must not cancel the next user of the spare call
+                        self._spare, self.answered_at, self._torn = spare, now, False
+                        return True
+                    if not self._await(call, number, frames):
+                        self._bell.ring()
+            finally:
+                self._mutex.release()
+        except BaseException:
+            if call:
+                call.interrupt()
+            raise
+        self._learn(sequence, call.result())
+        return True
+
+    def _learn(self, sequence: bytes, reply: pb.Reply) -> None:
+        """Lets the stream recognize a frame whose only result is a reply of the same size."""
+        if (size := reply.ByteSize()) <= _LEARNED_BYTES:
+            outcome = nest(2, nest(1, bytes(size)))
+            frame = nest(2, nest(1, b"\x08" + sequence + outcome))
+            self._stream.learn(len(frame), frame.removesuffix(sequence + outcome), outcome[: len(outcome) - size])
+
     def _query(self, call: Call) -> bool:
         self._torn = True
         call.number, call.sent_on = next(_ids), self._stream
@@ -86,23 +154,29 @@ class Loan:
         return True
 
     def _exchange(self, call: Call, number: int, request: bytes) -> bool:
-        """Returns whether the call is done. Otherwise it ends the loan."""
+        self._stream.send(nest(2, nest(1, request)))
+        self._stream.flush()
+        return self._await(call, number, [])
+
+    def _await(self, call: Call, number: int, frames: list[Any]) -> bool:
+        """Takes the frames that have arrived so far. Returns whether the call is done. Otherwise it ends the loan."""
         stream = self._stream
-        stream.send(nest(2, nest(1, request)))
-        stream.flush()
-        self._torn = False
-        while stream.queued == stream.written and self._readable in self._poll.poll(_ANSWER_MILLIS):
-            self._torn = True
-            frames = stream.receive()
-            if len(frames) == 1 and self._finish(call, number, frames[0].results.results):
-                self.answered_at, self._torn = call.started, False
-                return True
+        while len(frames) != 1 or not self._finish(call, number, frames[0].results.results):
             self.frames += frames
             self._torn = False
-            if stream.failure or not self._open or not all(each.HasField("keep_alive") for each in frames):
-                break
-        self._open = False
-        return False
+            if (
+                stream.failure
+                or not self._open
+                or (frames and not all(each.HasField("keep_alive") for each in frames))
+                or stream.queued != stream.written
+                or self._readable not in self._poll.poll(_ANSWER_MILLIS)
+            ):
+                self._open = False
+                return False
+            self._torn = True
+            frames = stream.receive()
+        self.answered_at, self._torn = call.started, False
+        return True
 
     def _finish(self, call: Call, number: int, results: Any) -> bool:
         if len(results) != 1 or (result := results[0]).id != number:

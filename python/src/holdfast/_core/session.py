@@ -47,7 +47,8 @@ class Session:
         self.ttl = self.grace = 0.0
         self.awaited_at = 0.0
         """Time of the last request that its caller could have sent itself."""
-        self._direct_bytes = 0
+        self.direct_bytes = 0
+        """Size of the largest request that its caller may send itself."""
         self.run_directly: Callable[[Call], bool] | None = None
         """`Loan.run` of the last connection."""
         self._wake, self._process = wake, os.getpid()
@@ -64,6 +65,11 @@ class Session:
             self._expired = True
             return SessionState.LOST
         return SessionState.CONNECTED if age < self.grace else SessionState.SUSPENDED
+
+    @property
+    def connected_until(self) -> float:
+        """Time by `time.monotonic` at which the state CONNECTED ends without another keep-alive, or 0."""
+        return self._valid_from + self.grace if self.state is SessionState.CONNECTED else 0.0
 
     @property
     def ended(self) -> bool:
@@ -100,7 +106,7 @@ class Session:
             raise
 
     def _run(self, call: Call) -> Call:
-        if len(call.body) <= self._direct_bytes and self.state is SessionState.CONNECTED:
+        if len(call.body) <= self.direct_bytes and self.state is SessionState.CONNECTED:
             self.awaited_at = call.started
             if (run := self.run_directly) and self._process == os.getpid() and run(call):
                 return call
@@ -144,7 +150,7 @@ class Session:
     def welcomed(self, welcome: pb.Welcome, hello_at: float) -> None:
         self.ttl = welcome.ttl_millis / 1000
         self.grace = min(self.ttl, welcome.grace_millis / 1000)
-        self._direct_bytes = min(_DIRECT_BYTES, welcome.max_frame_bytes // 2)
+        self.direct_bytes = min(_DIRECT_BYTES, welcome.max_frame_bytes // 2)
         if not self.id:  # only the opening is a log entry, which proves that the node leads
             self._valid_from = hello_at
             self.id = welcome.session.session

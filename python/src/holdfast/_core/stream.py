@@ -24,8 +24,10 @@ from holdfast._core.wire import Route, Wire
 UNAUTHENTICATED = "16"
 _MAX_MESSAGE_BYTES = 64 << 20
 _WINDOW_BYTES = 4 << 20
+_ANNOUNCE_BYTES = _WINDOW_BYTES // 4
 _FRAME_BYTES, _FIRST_WINDOW = 16_384, 65_535  # the defaults of HTTP/2
 _HEAD = struct.Struct(">IBI")  # length and type, flags, stream
+_HEAD_BYTES = _HEAD.size
 _WHOLE = struct.Struct(">IxIxI")  # a DATA frame that is one message: length and type, stream, length of the message
 _DATA, _WINDOW_UPDATE = 0, 8
 _END_STREAM, _PADDED = 1, 8
@@ -64,6 +66,7 @@ class Stream:
         self.failure = self.status = ""
         self._used = 0  # bytes of this call that the node has not added to the window again
         self._ends = False
+        self._shapes: dict[int, tuple[bytes, bytes]] = {}  # by the size of the frame
         headers = {
             ":method": "POST",
             ":scheme": "https" if settings.uses_tls else "http",
@@ -128,18 +131,38 @@ class Stream:
             frames.append(self._http.data_to_send())
         return b"".join(frames)
 
-    def receive(self) -> list[Any]:
-        """Returns the messages that have arrived, including the last ones before a failure."""
+    def learn(self, size: int, before: bytes, after: bytes) -> None:
+        """Lets `skip` recognize a message of `size` bytes that starts with `before`, a mark, and `after`."""
+        self._shapes[_WHOLE.size + size] = _WHOLE.pack((5 + size) << 8, self._id, size) + before, after
+
+    def skip(self, mark: bytes, limit: int) -> list[Any] | None:
+        """Reads at most `limit` bytes. Returns None for one learned message with the mark, and else as `receive`."""
+        try:
+            data = self.wire.read(limit)
+        except OSError as error:
+            self._fail(error)
+            return []
+        size = len(data)
+        if size in self._shapes and self._unannounced <= _ANNOUNCE_BYTES and not (self._partial or self._incoming):
+            before, after = self._shapes[size]
+            if data.startswith(before + mark + after):
+                self._unannounced += size - _HEAD_BYTES
+                return None
+        return self.receive(data)
+
+    def receive(self, data: bytes | None = None) -> list[Any]:
+        """Returns the messages that have arrived, including the last ones before a failure. Reads if `data` is None."""
         messages: list[Any] = []
         try:
-            data = self.wire.read()
-            size, head = len(data) - _HEAD.size, data[: _WHOLE.size]
+            if data is None:
+                data = self.wire.read()
+            size, head = len(data) - _HEAD_BYTES, data[: _WHOLE.size]
             if size < 5 or self._partial or self._incoming or head != _WHOLE.pack(size << 8, self._id, size - 5):
                 self._parse(self._partial + data, messages)
             else:  # the usual case
                 self._unannounced += size
                 messages = [self._answer.FromString(data[_WHOLE.size :])]
-            if self._unannounced > _WINDOW_BYTES // 4:
+            if self._unannounced > _ANNOUNCE_BYTES:
                 for each in (0,) if self.failure else (0, self._id):
                     self._frames += _HEAD.pack(4 << 8 | _WINDOW_UPDATE, 0, each) + self._unannounced.to_bytes(4, "big")
                 self._unannounced = 0
@@ -151,7 +174,7 @@ class Stream:
 
     def _parse(self, data: bytes, messages: list[Any]) -> None:
         at = 0
-        while (start := at + _HEAD.size) <= len(data):
+        while (start := at + _HEAD_BYTES) <= len(data):
             head, flags, stream = _HEAD.unpack_from(data, at)
             size, kind, stream = head >> 8, head & 255, stream & _31_BITS
             if size > _FRAME_BYTES:

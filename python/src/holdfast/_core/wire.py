@@ -137,7 +137,8 @@ class Wire:
             self._in_tls = threading.RLock()
             with _no_fork:
                 _tls_locks.add(self._in_tls)
-                self._tls = tls_context(settings).wrap_bio(self._to_tls, self._from_tls, server_hostname=host)
+                self._wrapper = tls_context(settings).wrap_bio(self._to_tls, self._from_tls, server_hostname=host)
+            self._tls = getattr(self._wrapper, "_sslobj", self._wrapper)  # the wrapper adds only time to each record
         self.unsent = f"CONNECT {route.address} HTTP/1.1\r\n\r\n".encode() if route.relay else b""
         self._early = b""  # waits for the relay and for the handshake
         self._relay_answer = b"" if route.relay else None
@@ -174,11 +175,12 @@ class Wire:
         """Sends as much as the socket takes. Call it again while `unsent` is not empty, and after each read."""
         if self._tls or self._early or self._relay_answer is not None:
             data = self._encode(data)
-        self.unsent += data
-        if not self.unsent:
+        self.unsent = data = self.unsent + data
+        if not data:
             return
         try:
-            self.unsent = self.unsent[self._socket.send(self.unsent, _NO_SIGNAL) :]
+            sent = self._socket.send(data, _NO_SIGNAL)
+            self.unsent = data[sent:] if sent < len(data) else b""
             self._connected = True
         except BlockingIOError:
             pass
@@ -208,18 +210,18 @@ class Wire:
         try:
             with self._in_tls:
                 while done < len(early):
-                    done += self._tls.write(early[done : done + _RECORD_BYTES])
+                    done += self._tls.write(early[done : done + _RECORD_BYTES] if done else early)
         except ssl.SSLWantReadError:
             pass
-        self._early = early[done:]
+        self._early = early[done:] if done < len(early) else b""
         return self._from_tls.read()
 
-    def read(self) -> bytes:
-        """Returns bytes that have arrived, which may be none."""
+    def read(self, limit: int = _READ_BYTES) -> bytes:
+        """Returns bytes that have arrived, which may be none. It takes at most `limit` bytes from the socket."""
         if not self._connected:
             return b""
         try:
-            data = self._socket.recv(_READ_BYTES)
+            data = self._socket.recv(limit)
         except BlockingIOError:
             return b""
         if not data:

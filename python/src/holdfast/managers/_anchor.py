@@ -34,6 +34,8 @@ from holdfast.managers._runner import Runner
 LINGER_SECONDS = 60.0
 ROUND_SECONDS = 5.0
 CLOSE_SECONDS = 10.0
+GONE = ObjectDeletedError, ClientClosedError, OtherClusterError
+"""The errors that a program receives as `Anchor.gone`."""
 _LAST_ROUND_SECONDS = 3.0
 _PINS_AT_ONCE = 1_000
 _anchors: dict[tuple[str, int], Anchor] = {}
@@ -61,11 +63,17 @@ class Place(NamedTuple):
     prefers_pickles: bool = False
 
 
+@dataclasses.dataclass
+class _Activity:
+    calls: int
+    """Changes with each call of a proxy in this process."""
+
+
+activity = _Activity(0)  # a change of a class attribute would discard the interpreter's caches for that class
+
+
 class Anchor:
     """A manager's session and pins in this process."""
-
-    calls = 0
-    """Changes with each call of a proxy in this process."""
 
     def __init__(self, link: Link, cluster: str, place: Place) -> None:
         from holdfast.managers._values import Values  # values have proxies, which have anchors
@@ -99,6 +107,8 @@ class Anchor:
         self.values.context.grants = Grants()
         if inherited := self._descriptors.pop(0, None):
             inherited.leave_to_parent()
+        self.scalar_bytes = 0
+        """Size of the largest scalar that a proxy may write without `invoke`. It is 0 before the first write."""
         self.renew_claim: Callable[[], object] | None = None
         self._handles: dict[int, list[tuple[Session, int]]] = {}  # by thread
         self.ended = threading.Event()
@@ -129,10 +139,10 @@ class Anchor:
         outer = handles.pop(threading.get_ident(), None) if handles else None  # pickling may call a proxy
         try:
             return function(*args, **kwds) if kwds else function(*args)
-        except (ObjectDeletedError, ClientClosedError, OtherClusterError) as error:
+        except GONE as error:
             raise self.gone() from error
         finally:
-            Anchor.calls += 1
+            activity.calls += 1
             if handles:
                 for session, id in handles.pop(threading.get_ident(), ()):
                     session.submit(pb.Command(drop={"object": id}))

@@ -11,15 +11,17 @@ from typing import Any
 
 from holdfast import _api
 from holdfast._api import writes
+from holdfast._codec.writer import scalar
 from holdfast._core import pb
-from holdfast.managers._anchor import Anchor
+from holdfast.managers._anchor import GONE, Anchor, activity
 from holdfast.managers._batches import fits, in_batches
-from holdfast.managers._proxy import ABSENT, Referent, attempts, copied, standard
+from holdfast.managers._proxy import ABSENT, Proxy, Referent, attempts, copied, standard
 
 SetProxy: Any = getattr(standard, "SetProxy", None) or collections.abc.MutableSet.register(
     type("SetProxy", (standard.BaseProxy,), {"__class_getitem__": classmethod(types.GenericAlias)})
 )
 """The standard proxy of a set, or a substitute before Python 3.14."""
+_SCALAR_BYTES = 1 << 10
 
 
 def _returned(default: object) -> Any:
@@ -33,13 +35,36 @@ def _or_default(key: object, found: object, default: object) -> Any:
     return _returned(default) if found is ABSENT else found
 
 
+class _DictProxy(Proxy):
+    _referent: Dict
+
+    def __setitem__(self, key: object, item: object, /) -> None:
+        """Stores an entry. Scalars need no handles, so they skip `_callmethod`, which is slow for a small put."""
+        referent = self._referent
+        anchor = referent.anchor
+        if (name := scalar(key, anchor.scalar_bytes)) is None or (value := scalar(item, anchor.scalar_bytes)) is None:
+            self._callmethod("__setitem__", (key, item))
+            return
+        referent._changes += 1
+        try:
+            anchor.runner.write(writes.dict_put(referent.id, name, value))
+        except GONE as error:
+            raise anchor.gone() from error
+        finally:
+            activity.calls += 1
+
+
 class Dict(Referent):
     kind, operations, typeid, base = pb.KIND_DICT, _api.Dict, "dict", standard.DictProxy
+    proxy = _DictProxy
     shared: _api.Dict
     added = "__ior__ __or__ __ror__ __reversed__ fromkeys"
     bulk_operation = "update"
     pipelined = ("setitem",)
-    _changes = 0
+
+    def __init__(self, anchor: Anchor, id: int, parameters: pb.Parameters = None) -> None:
+        super().__init__(anchor, id, parameters)
+        self._changes = 0
 
     @classmethod
     def publish(cls, anchor: Anchor, local: dict[Any, Any], name: str) -> Referent:
@@ -95,6 +120,8 @@ class Dict(Referent):
         values = self.anchor.values
         if not self.anchor.place.pipeline:
             self.anchor.runner.write(writes.dict_put(self.id, values.serialize_key(key), values.serialize(item)))
+            if not self.anchor.scalar_bytes:
+                self.anchor.scalar_bytes = min(_SCALAR_BYTES, self.anchor.link.limits.max_value_bytes)
         elif not self.defers(entry := (self._key(key), values.encode(item))):
             self.shared.put(*entry)
 

@@ -19,7 +19,7 @@ from typing import Any, ClassVar, TypeVar
 from holdfast._codec import references
 from holdfast._core import pb
 from holdfast.errors import DecodingError, ObjectDeletedError, TransactionConflictError
-from holdfast.managers._anchor import Anchor
+from holdfast.managers._anchor import Anchor, activity
 
 standard: Any = multiprocessing.managers  # the stubs lack most of its proxies
 R = TypeVar("R", bound="Referent")
@@ -62,6 +62,8 @@ class Referent:
     typeid: ClassVar[str]
     base: ClassVar[Any]
     """The standard proxy."""
+    proxy: ClassVar[type[Proxy] | None] = None
+    """A subclass of `Proxy` with methods that precede those of the standard proxy."""
     added: ClassVar[str] = ""
     """Methods that the standard proxy lacks in some version of Python."""
     same: ClassVar[str] = ""
@@ -213,11 +215,11 @@ class _Elements(Iterator[Any]):
         if self._proxy is None:
             raise StopIteration
         self._spent += time.perf_counter() - self._left_at
-        is_fresh = self._calls == Anchor.calls and self._spent < FRESH_SECONDS
+        is_fresh = self._calls == activity.calls and self._spent < FRESH_SECONDS
         if not is_fresh or (self._used == len(self._page) and not self._is_last):
             count = min(2 * self._used if is_fresh else self._used, _PAGE_ITEMS) or _PAGE_ITEMS
             self._page, self._is_last = self._proxy._callmethod("#PAGE", (self._start + self._used, count))
-            self._start, self._used, self._calls, self._spent = self._start + self._used, 0, Anchor.calls, 0
+            self._start, self._used, self._calls, self._spent = self._start + self._used, 0, activity.calls, 0
         if self._used == len(self._page):
             self._proxy = None
             raise StopIteration
@@ -256,7 +258,7 @@ def _proxy_type(kind: int, name: str) -> Any:
     if hasattr(referent, "page"):
         members["__iter__"] = lambda self: _Elements(self)
         members["_methods"]["#PAGE"] = "page"
-    return type(name, (Proxy, referent.base), members)
+    return type(name, (referent.proxy or Proxy, referent.base), members)
 
 
 def proxy_of(referent: Referent, typeid: str = "", is_auto: bool = False, manager: object = None) -> Any:

@@ -42,11 +42,12 @@ class Runner(plans.Runner):
         request = Request(message, waits=message.HasField("list"))  # it may be parked behind a large command
         return self._block(request), request.call.session
 
-    def write(self, command: bytes, waits: bool = False) -> pb.Reply:
+    def write(self, command: bytes, waits: bool = False) -> None:
         """Runs a command of `holdfast._api.writes`. None of them is repeated in another session."""
         if self.holds:
-            return self._block(Request(pb.Command.FromString(command), waits))
-        return self.link.session.send_bytes(command, waits).result()
+            self._block(Request(pb.Command.FromString(command), waits))
+        elif (loan := self.link.keeper.loan) is None or not loan.write(command, waits):
+            self.link.session.send_bytes(command, waits).result()
 
     def _block(self, effect: Effect) -> Any:
         if not isinstance(effect, Request) or effect.session or effect.sent:
