@@ -28,10 +28,22 @@ public final class Printable {
     }
 
     private static String escape(Pattern controls, String text) {
+        if (isPlain(text)) { // the pattern is slow, and each answer of the HTTP API comes here
+            return text;
+        }
         return controls.matcher(text)
                 .replaceAll(found -> "\\\\u"
                         + HexFormat.of()
                                 .withUpperCase()
                                 .toHexDigits(found.group().charAt(0)));
+    }
+
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 }
