@@ -41,34 +41,47 @@ public final class EmbeddedCommand implements Callable<Integer> {
             description = "The time before the memory is read.")
     private Duration idle = Duration.ZERO;
 
+    private enum Host {
+        HOLDFAST("Holdfast"),
+        SEARCHING("Hazelcast with its default search for members"),
+        ALONE("Hazelcast without a search");
+
+        final String title;
+
+        Host(String title) {
+            this.title = title;
+        }
+    }
+
     /** @param millis the time from the launch of the JVM until the first write has returned */
     private record Start(long millis, long residentMebibytes, long heapMebibytes) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path folder = Layout.newResults("embedded");
-        Map<Product, List<Start>> starts = new EnumMap<>(Product.class);
+        Map<Host, List<Start>> starts = new EnumMap<>(Host.class);
         for (int round = 0; round < rounds; round++) {
-            for (Product product : List.of(Product.HOLDFAST, Product.HAZELCAST)) {
-                Path data = folder.resolve(product + "-" + round);
-                starts.computeIfAbsent(product, first -> new ArrayList<>()).add(measure(host(product, data)));
+            for (Host host : Host.values()) {
+                Path data = folder.resolve("data-" + round);
+                starts.computeIfAbsent(host, first -> new ArrayList<>()).add(measure(command(host, data)));
             }
         }
         System.out.println("| median (range) | first write, ms | resident, MiB | live heap, MiB |\n|---|---|---|---|");
-        starts.forEach((product, all) -> System.out.printf(
+        starts.forEach((host, all) -> System.out.printf(
                 "| %s | %s | %s | %s |%n",
-                product,
+                host.title,
                 summary(all, Start::millis),
                 summary(all, Start::residentMebibytes),
                 summary(all, Start::heapMebibytes)));
         return 0;
     }
 
-    private static ProcessBuilder host(Product product, Path data) throws IOException {
-        if (product == Product.HAZELCAST) {
-            return product.java(
+    private static ProcessBuilder command(Host host, Path data) throws IOException {
+        if (host != Host.HOLDFAST) {
+            return Product.HAZELCAST.java(
                     "io.holdfast.bench.hazelcast.HazelcastHost",
-                    Integer.toString(FreePorts.next().port()));
+                    Integer.toString(FreePorts.next().port()),
+                    Boolean.toString(host == Host.SEARCHING));
         }
         // The last class path counts. It has only the jars that an application gets, so neither product logs.
         try (Stream<Path> jars = Files.list(Path.of("bench/target/lib"))) {
@@ -76,7 +89,7 @@ public final class EmbeddedCommand implements Callable<Integer> {
                     .filter(jar -> jar.matches(".*/(holdfast-(embedded|client|bench-driver)|rocksdbjni|slf4j-api)-.*"))
                     .sorted()
                     .collect(Collectors.joining(":", "bench/target/classes:", ""));
-            return product.java("-cp", path, HoldfastHost.class.getName(), data.toString());
+            return Product.HOLDFAST.java("-cp", path, HoldfastHost.class.getName(), data.toString());
         }
     }
 
