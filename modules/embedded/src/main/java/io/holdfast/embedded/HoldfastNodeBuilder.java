@@ -10,7 +10,6 @@ import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.config.MemoryBudget;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.OwnNames;
-import io.holdfast.server.gateway.admission.Admission;
 import io.holdfast.server.node.GuestNode;
 import io.holdfast.server.node.NodeStartException;
 import io.holdfast.server.threads.NodeThreads;
@@ -163,8 +162,6 @@ public final class HoldfastNodeBuilder {
         CompletableFuture<Optional<HoldfastNode>> returned = new CompletableFuture<>();
         Consumer<? super HoldfastNodeException> handler = onFailure;
         Runnable undo = shared::release;
-        // The slowest step of a cold start needs no configuration. The last use of the shared threads waits for it.
-        NodeThreads.create(NodeThreads.SHARED, "holdfast-descriptors", Admission::loadDescriptors).start();
         try {
             NodeConfig config = read(from);
             GuestNode guest =
@@ -176,7 +173,6 @@ public final class HoldfastNodeBuilder {
                 completeSingle(from, config, guest);
             }
             if (guest.node().isAlone()) {
-                guest.node().callItself(); // while Raft starts
                 node.ready().get(READY_MINUTES, TimeUnit.MINUTES);
             }
             returned.complete(Optional.of(node));

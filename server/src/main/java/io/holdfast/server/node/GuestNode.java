@@ -84,9 +84,9 @@ public final class GuestNode implements AutoCloseable {
 
     /** Loads libraries on the thread that would only wait, while the owner loads RocksDB. */
     private static void preload() {
+        Admission.loadDescriptors();
         Object unused = Epoll.isAvailable();
         unused = ManagementFactory.getPlatformMBeanServer();
-        Admission.loadDescriptors();
     }
 
     private void own() {

@@ -347,11 +347,6 @@ public final class Node implements AutoCloseable {
         return config.members().size() == 1 && folder.peers().size() <= 1;
     }
 
-    /** Calls the own client port, so that the first client finds the classes of both ends loaded. Blocks up to 1 s. */
-    public void callItself() {
-        var unused = peers.identity(config.self().name(), config.self().advertised().client());
-    }
-
     /** Stops for good to vote and to answer. Does not block, so a thread that has failed may call it. */
     void isolate() {
         isolated = true;
