@@ -12,6 +12,7 @@ import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.OwnNames;
 import io.holdfast.server.node.GuestNode;
 import io.holdfast.server.node.NodeStartException;
+import io.holdfast.server.node.PrivateNetty;
 import io.holdfast.server.threads.NodeThreads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -158,6 +159,7 @@ public final class HoldfastNodeBuilder {
             throw new IllegalStateException(SOURCES);
         }
         requireSameRelease();
+        PrivateNetty.configure();
         SharedThreads shared = SharedThreads.use();
         CompletableFuture<Optional<HoldfastNode>> returned = new CompletableFuture<>();
         Consumer<? super HoldfastNodeException> handler = onFailure;

@@ -3,6 +3,7 @@ package io.holdfast.server.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
@@ -37,8 +38,12 @@ final class PasswordChecks implements AutoCloseable {
     /** Shares of addresses, because the user of a caller is not known before the check. */
     private final UserShares shares = new UserShares(QUEUED);
 
-    /** Keyed hash for the cache, which must not contain passwords. */
-    private final HashFunction fingerprint;
+    /** Keyed hash for the cache, which must not contain passwords. A node without users needs no ciphers. */
+    private final Supplier<HashFunction> fingerprint = Suppliers.memoize(() -> {
+        byte[] key = new byte[32];
+        new SecureRandom().nextBytes(key);
+        return Hashing.hmacSha256(key);
+    });
 
     private final Cache<HashCode, CompletableFuture<Boolean>> results =
             CacheBuilder.newBuilder().maximumSize(REMEMBERED).build();
@@ -48,10 +53,7 @@ final class PasswordChecks implements AutoCloseable {
             .build();
 
     PasswordChecks(String node, LongSupplier nanoTime) {
-        byte[] key = new byte[32];
-        new SecureRandom().nextBytes(key);
         this.nanoTime = nanoTime;
-        this.fingerprint = Hashing.hmacSha256(key);
         this.thread = NodeThreads.single("passwords-" + node); // the shares bound its queue
     }
 
@@ -68,7 +70,7 @@ final class PasswordChecks implements AutoCloseable {
         if (!allowed.hasToken(nanoTime.getAsLong())) {
             throw new LoginException("Too many wrong passwords came from this address. Try again later.", true);
         }
-        HashCode key = fingerprint.hashString(user.getPasswordHash() + password, UTF_8);
+        HashCode key = fingerprint.get().hashString(user.getPasswordHash() + password, UTF_8);
         CompletableFuture<Boolean> known = results.getIfPresent(key);
         if (known != null) {
             return known;
@@ -102,7 +104,7 @@ final class PasswordChecks implements AutoCloseable {
      * @throws LoginException if too many tasks wait
      */
     <T> CompletableFuture<T> run(String address, Supplier<T> task) {
-        long caller = fingerprint.hashString(address, UTF_8).asLong();
+        long caller = fingerprint.get().hashString(address, UTF_8).asLong();
         if (!shares.tryTake(caller)) {
             throw tooMany();
         }

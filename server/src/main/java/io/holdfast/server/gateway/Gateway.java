@@ -60,6 +60,9 @@ public final class Gateway implements AutoCloseable {
                 new VersionGate(leadership::version),
                 directory::hasObject);
         Admission.loadDescriptors();
+        if (config.members().size() > 1) {
+            Admission.loadKinds();
+        }
         this.service = new SessionService(config, directory, log, admission, security, metrics);
         this.streams = service.upkeep();
         batcher.start(service::newBatch);

@@ -51,11 +51,16 @@ public final class Admission {
         this.refusedBounds = refusedBounds;
     }
 
-    /**
-     * Loads the descriptors and classes of all commands, which takes about 300 ms. Followers do not use them, so the
-     * first command after a failover would otherwise wait for them.
-     */
+    /** Loads the descriptors and classes that any command needs, which takes about 300 ms. */
     public static void loadDescriptors() {
+        Object unused = Command.getDefaultInstance().getAllFields();
+    }
+
+    /**
+     * Loads the classes of the commands of all kinds. Followers do not use them, so the first commands after a failover
+     * would otherwise wait for them.
+     */
+    public static void loadKinds() {
         for (FieldDescriptor operation :
                 Command.getDescriptor().getOneofs().get(0).getFields()) {
             Object empty = Command.getDefaultInstance().getField(operation);
