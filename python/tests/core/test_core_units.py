@@ -115,6 +115,36 @@ def test_frames_and_windows_agree_with_h2(mute, window):
         assert not stream.receive() and "not HTTP/2, but 'HTTP/1.1 400" in stream.failure
 
 
+def test_pushed_messages_agree_with_h2(mute):
+    """The peer raises if a frame exceeds a window. The socket sometimes takes only a part."""
+    draw, data = random.Random(4), bytearray()
+    peer = connection.H2Connection(config.H2Configuration(client_side=False))
+    peer.initiate_connection()
+
+    def write(more):
+        wire.unsent += more
+        size = draw.choice([20, *[len(wire.unsent)] * 20])
+        for event in peer.receive_data(wire.unsent[:size]):
+            if isinstance(event, events.DataReceived):
+                data.extend(event.data)
+        wire.unsent = wire.unsent[size:]
+
+    sent = [draw.randbytes(draw.choice([0, 100, 2_000, 3_000])) for _ in range(300)]
+    with closing(Stream(Settings.of(mute), Route(mute), "", pb.Opaque)) as stream:
+        wire, total = stream.wire, 0
+        wire.write, wire.read = write, peer.data_to_send
+        for each in sent:
+            total += 5 + len(each)
+            assert stream.push(each) == (len(data) == total)
+            while stream.queued != stream.written:
+                if len(data) and not peer.remote_flow_control_window(1):
+                    peer.increment_flow_control_window(30_000)
+                    peer.increment_flow_control_window(30_000, 1)
+                stream.receive()
+                stream.flush()
+        assert not stream.failure and data == b"".join(len(each).to_bytes(5, "big") + each for each in sent)
+
+
 def test_each_refusal_has_an_exception_that_can_be_pickled():
     for code in [*pb.RefusalCode.values(), 999]:
         refusal = pb.Refusal(code=code, detail="why", bound="limit", step=2)

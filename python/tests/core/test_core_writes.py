@@ -71,19 +71,25 @@ def test_only_the_reply_to_the_command_is_skipped():
 
 
 def test_writes_between_other_commands_are_acknowledged_once(link, name, skipped):
-    value, stream, draw, commands = counter(link, name), link.keeper._stream, random.Random(1), []
+    value, stream, draw, sent = counter(link, name), link.keeper._stream, random.Random(1), bytearray()
     write = writer(link, add(value))
 
-    def send(message):
-        commands.extend(each.command for each in pb.ClientFrame.FromString(message).requests.requests)
-        Stream.send(stream, message)
+    def record(data):
+        sent.extend(data)
+        Wire.write(stream.wire, data)
 
     def step():
         write() if draw.random() < 0.8 else draw.choice([link.session.send, link.submit])(add(value)).result()
         return len(skipped) > 100
 
-    stream.send = send
+    stream.wire.write = record
     until(step, pause=0)
+    del stream.wire.write
+    commands = []
+    while size := len(sent) and 9 + int.from_bytes(sent[:3], "big"):
+        if sent[3] == 0:  # DATA
+            commands += (each.command for each in pb.ClientFrame.FromString(bytes(sent[14:size])).requests.requests)
+        del sent[:size]
     assert [(each.sequence, each.acknowledged) for each in commands] == [(n + 2, [n + 1]) for n in range(len(commands))]
     assert len(commands) == number(link.query(get(value)))
 
@@ -113,7 +119,7 @@ def test_write_needs_the_process_and_the_lease_of_the_loan(link, name, skipped, 
     assert not lent.write(command.SerializeToString(), False)
 
 
-@pytest.mark.parametrize("point", ["varint", "flush", "skip", "read"])
+@pytest.mark.parametrize("point", ["varint", "push", "skip", "read"])
 @pytest.mark.parametrize("handler", ["raises", "calls"])
 def test_write_takes_effect_once_after_a_signal(link, name, skipped, monkeypatch, point, handler):
     owner = {"varint": loan, "read": Wire}.get(point, Stream)

@@ -104,11 +104,10 @@ class Loan:
                 if self._revoked:  # see `_command`
                     session.post(call)
                 else:
-                    stream.send(nest(2, nest(1, request)))
-                    stream.flush()
+                    is_sent = stream.push(nest(2, nest(1, request)))
                     self._torn = False
                     frames: list[Any] | None = []
-                    if stream.queued == stream.written and self._poll.poll(_ANSWER_MILLIS):
+                    if is_sent and self._poll.poll(_ANSWER_MILLIS):
                         self._torn = True
                         frames = stream.skip(sequence, len(request) + _REPLY_MARGIN_BYTES)
                     if frames is None:

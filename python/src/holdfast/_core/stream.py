@@ -26,6 +26,7 @@ _MAX_MESSAGE_BYTES = 64 << 20
 _WINDOW_BYTES = 4 << 20
 _ANNOUNCE_BYTES = _WINDOW_BYTES // 4
 _FRAME_BYTES, _FIRST_WINDOW = 16_384, 65_535  # the defaults of HTTP/2
+_PUSH_BYTES = 2 << 10
 _HEAD = struct.Struct(">IBI")  # length and type, flags, stream
 _HEAD_BYTES = _HEAD.size
 _WHOLE = struct.Struct(">IxIxI")  # a DATA frame that is one message: length and type, stream, length of the message
@@ -46,7 +47,7 @@ class Stream:
         """Begins the call, whose responses have the class `answer`. Raises OSError or ValueError."""
         self.route = route
         self.queued = self.written = 0
-        """Bytes of all messages so far, and of those that the socket has taken."""
+        """Bytes of all queued messages so far, and of those that the socket has taken."""
         self._settings, self._method, self._answer = settings, method, answer
         self._outgoing, self._incoming = bytearray(), bytearray()
         self._frames = self._partial = b""  # frames for the next flush; the start of a received frame
@@ -66,7 +67,8 @@ class Stream:
         self.failure = self.status = ""
         self._used = 0  # bytes of this call that the node has not added to the window again
         self._ends = False
-        self._shapes: dict[int, tuple[bytes, bytes]] = {}  # by the size of the frame
+        self._heads: dict[int, bytes] = {}  # for `push`, by the size of the data
+        self._shapes: dict[int, tuple[bytes, bytes]] = {}  # for `skip`, by the size of the frame
         headers = {
             ":method": "POST",
             ":scheme": "https" if settings.uses_tls else "http",
@@ -116,6 +118,27 @@ class Stream:
             self.written = self.queued - len(self._outgoing) - len(self.wire.unsent)
         except (OSError, H2Error) as error:
             self._fail(error)
+
+    def push(self, message: bytes) -> bool:
+        """Does `send` and `flush`, with less code for a small message. Returns whether the socket has taken all."""
+        size = 5 + len(message)
+        fits = size <= self._connection_room and size <= self._first_room - self._used
+        if not fits or size not in self._heads or self._frames or self.queued != self.written:
+            if size <= _PUSH_BYTES:
+                self._heads[size] = _WHOLE.pack(size << 8, self._id, size - 5)
+            self.send(message)
+            self.flush()
+            return self.queued == self.written
+        self._connection_room -= size
+        self._used += size
+        try:
+            self.wire.write(self._heads[size] + message)
+            if not self.wire.unsent:
+                return True
+        except OSError as error:
+            self._fail(error)
+        self.queued += size
+        return False
 
     def _with_outgoing(self, earlier: bytes) -> bytes:
         outgoing, frames = self._outgoing, [earlier]

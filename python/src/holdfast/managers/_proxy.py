@@ -81,7 +81,8 @@ class Referent:
         self.anchor, self.id = anchor, id
         self.parameters = _Parameters(anchor, id, parameters)
         self.shared: Any = self.operations(anchor.values.context, id, None, self.parameters)
-        vars(self).update({name: getattr(self.shared, name) for name in self.same.split()})
+        for name in self.same.split():  # `vars(self)` would slow down each later access to an attribute
+            setattr(self, name, getattr(self.shared, name))
 
     @classmethod
     def publish(cls, anchor: Anchor, local: Any, name: str) -> Referent:

@@ -11,6 +11,7 @@ from holdfast._api.holds import Hold
 from holdfast._api.plans import Effect, Request
 from holdfast._core import pb
 from holdfast._core.link import Link
+from holdfast._core.loan import Loan
 from holdfast._core.session import Session
 from holdfast.errors import LockLostError, SessionLostError
 from holdfast.managers._pipeline import Pipeline
@@ -28,6 +29,7 @@ class Runner(plans.Runner):
         self.holds: list[Hold[Any]] = []
         """The holds that end with their sessions."""
         self.pipeline = Pipeline(self.link)
+        self._loan: Loan | None = None  # an outdated one refuses each write
 
     def owner(self) -> int:
         return threading.get_ident()
@@ -46,8 +48,9 @@ class Runner(plans.Runner):
         """Runs a command of `holdfast._api.writes`. None of them is repeated in another session."""
         if self.holds:
             self._block(Request(pb.Command.FromString(command), waits))
-        elif (loan := self.link.keeper.loan) is None or not loan.write(command, waits):
+        elif (loan := self._loan) is None or not loan.write(command, waits):
             self.link.session.send_bytes(command, waits).result()
+            self._loan = self.link.keeper.loan
 
     def _block(self, effect: Effect) -> Any:
         if not isinstance(effect, Request) or effect.session or effect.sent:
