@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class VersionAgreementTest {
     private static final List<MemberStatus> MEMBERS = Stream.of("n1", "n2")
-            .map(name -> MemberStatus.newBuilder().setNode(name).setIncarnation("a").build())
+            .map(name ->
+                    MemberStatus.newBuilder().setNode(name).setIncarnation("a").build())
             .toList();
 
     private static Identity node(String name, String incarnation, int version) {
@@ -33,7 +34,8 @@ class VersionAgreementTest {
         List<Identity> late = List.of(node("n2", "a", 3));
         assertThat(VersionAgreement.of(MEMBERS, self, List.of(), () -> late)).isEqualTo(3);
         assertThat(VersionAgreement.of(MEMBERS, self, List.of(), List::of)).isEqualTo(1);
-        assertThat(VersionAgreement.of(MEMBERS, self, late, () -> fail("asked again"))).isEqualTo(3);
+        assertThat(VersionAgreement.of(MEMBERS, self, late, () -> fail("asked again")))
+                .isEqualTo(3);
     }
 
     @Test

@@ -19,7 +19,10 @@ public final class HazelcastHost {
             config.setProperty("hazelcast.multicast.socket.set.interface", "true");
             JoinConfig join = config.getNetworkConfig().getJoin();
             join.getTcpIpConfig().setEnabled(false);
-            join.getMulticastConfig().setEnabled(true).setLoopbackModeEnabled(true).setMulticastTimeToLive(0);
+            join.getMulticastConfig()
+                    .setEnabled(true)
+                    .setLoopbackModeEnabled(true)
+                    .setMulticastTimeToLive(0);
         }
         Hazelcast.newHazelcastInstance(config).getMap("settings").put("colour", "red");
         HostReport.readyAndIdle();
