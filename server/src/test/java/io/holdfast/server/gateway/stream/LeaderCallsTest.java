@@ -83,11 +83,14 @@ class LeaderCallsTest {
     void newStream_followsTheQueuedCommandsOfItsPredecessor() {
         eventually("nothing waits", PATIENCE, batcher::isIdle);
         batcher.entryApplied(true, false); // holds the requests until the next entry
+        List<CompletableFuture<CallResponse>> queued = new ArrayList<>();
         for (int i = 0; i < CALLS; i++) {
-            CompletableFuture<CallResponse> unused = add(NOBODY);
+            queued.add(add(NOBODY));
         }
         awaitBegun();
         leader.context.streams.all().forEach(stream -> stream.endSlow("limits.unsent-bytes", "The node is full."));
+        // Until these calls have failed, the old stream would refuse the next one.
+        assertThat(queued.get(CALLS - 1).join().getFrame().hasNotLeader()).isTrue();
 
         CompletableFuture<CallResponse> later = add(NOBODY);
         awaitBegun();
