@@ -65,7 +65,8 @@ export async function startCluster() {
   for (const name of ["n1", "n2", "n3"]) {
     nodes[name] = { client: await freeAddress(), raft: await freeAddress(), http: await freeAddress(), data: name };
   }
-  writeFileSync("holdfast.yaml", JSON.stringify({ cluster: "http", nodes }, null, 2));
+  const raft = { "election-min": "2s", "election-max": "4s" }; // the tools load the machine, and do not retry
+  writeFileSync("holdfast.yaml", JSON.stringify({ cluster: "http", raft, nodes }, null, 2));
   const members = Object.entries(nodes).map(([name, { http }]) => ({
     url: `http://${http}`,
     child: start(name, `${process.env.CHECKOUT}/bin/holdfast`, "node", "--config", "holdfast.yaml", "--node", name),

@@ -31,7 +31,7 @@ class HttpApiTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        cluster = new LocalCluster(Configs.of("http", folder, 1).electionMin(Duration.ofMillis(300)))
+        cluster = new LocalCluster(Configs.of("http", folder, 1).electionMin(Duration.ofSeconds(5)))
                 .startAll()
                 .awaitReady();
         api = new Caller(cluster.configs().member("n1").http());

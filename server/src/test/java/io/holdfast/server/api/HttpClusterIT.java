@@ -36,7 +36,7 @@ class HttpClusterIT {
     @Test
     void upgrade_failover_andMinority() throws IOException {
         Configs configs = Configs.of("http", folder, 3)
-                .electionMin(Duration.ofMillis(500))
+                .electionMin(Duration.ofSeconds(1))
                 .maxVersion("n3", ClusterVersions.CALLS - 1);
         try (LocalCluster cluster = new LocalCluster(configs).startAll().awaitReady()) {
             for (String node : configs.names()) {
