@@ -19,6 +19,7 @@ import io.holdfast.statemachine.array.ArrayQueryHandler;
 import io.holdfast.statemachine.barrier.BarrierMachine;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.CommandRules;
 import io.holdfast.statemachine.core.Conditions;
 import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.KindRegistry;
@@ -74,6 +75,12 @@ public final class Kinds implements KindRegistry {
     private final NamespaceMachine namespace = new NamespaceMachine();
     private final ArrayMachine array = new ArrayMachine();
     private final ElectionMachine election = new ElectionMachine(lock);
+    private final CommandRules rules = new KindCommandRules(list);
+
+    @Override
+    public CommandRules rules() {
+        return rules;
+    }
 
     @Override
     public KindMachine of(Kind kind) {
@@ -335,6 +342,13 @@ public final class Kinds implements KindRegistry {
             case NAMESPACE -> NamespaceQueryHandler.reading(query.getNamespace());
             case ARRAY -> ArrayQueryHandler.reading(query.getArray());
         };
+    }
+
+    /** Returns whether a condition may compare the revision of what a query reads. */
+    static boolean hasRevision(Query query) {
+        return query.getDict().hasGet()
+                || query.getSet().hasSize()
+                || query.getList().hasSize();
     }
 
     /** Describes a command that may create an object. It uses the object that the new one changes, if there is one. */

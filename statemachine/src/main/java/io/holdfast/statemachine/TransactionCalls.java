@@ -117,8 +117,9 @@ final class TransactionCalls {
         if (condition.hasHeld()) {
             return null;
         }
-        return isValid(condition.getComparison().getQuery())
-                ? Conditions.problem(condition.getComparison())
+        Query query = condition.getComparison().getQuery();
+        return isValid(query)
+                ? Conditions.problem(condition.getComparison(), Kinds.hasRevision(query))
                 : "it needs a token, or a query of one value";
     }
 }

@@ -27,16 +27,16 @@ public final class Conditions {
 
     private Conditions() {}
 
-    /** Returns why a comparison is not valid in any state; null if it is. */
-    public static @Nullable String problem(Comparison comparison) {
-        Query query = comparison.getQuery();
+    /**
+     * Returns why a comparison is not valid in any state; null if it is.
+     *
+     * @param hasRevision whether its query reads something that has a revision
+     */
+    public static @Nullable String problem(Comparison comparison, boolean hasRevision) {
         if (comparison.getOperator() == Operator.UNRECOGNIZED) {
             return "its operator is unknown";
         }
-        if (comparison.getOfRevision()
-                && !query.getDict().hasGet()
-                && !query.getSet().hasSize()
-                && !query.getList().hasSize()) {
+        if (comparison.getOfRevision() && !hasRevision) {
             return "only an entry of a dict, and a list, have a revision";
         }
         String problem = comparison.hasOperand() ? ValueRules.problem(comparison.getOperand()) : null;

@@ -380,9 +380,10 @@ public final class EntryApplier {
             CommandOutcome outcome = run(caller, item.getCommand());
             boolean succeeded = outcome instanceof CommandOutcome.Done done
                     && done.reply().getTransaction().getSucceeded();
+            boolean onlyMoves = context.kinds().rules().onlyMoves(item.getCommand(), succeeded);
             Refusal refusal = !item.getLowDisk().isEmpty() && Feeds.isCreation(context, outcome)
                     ? UsageLedger.lowDiskRefusal(item.getLowDisk()) // no quota counts a feed
-                    : context.usage().charge(caller, item, succeeded);
+                    : context.usage().charge(caller, item, onlyMoves);
             if (refusal == null) {
                 return outcome;
             }

@@ -136,11 +136,6 @@ public interface KindMachine {
         throw new IllegalStateException("the " + object + " has no waiters");
     }
 
-    /** Returns whether a command that was just parked waits for nothing but its own work. */
-    default boolean waitsAlone(View view, Command parked) {
-        return false;
-    }
-
     /** Derives from a waiter what the first release did not store for it. The object may be deleted. */
     default void restoreWaiter(ApplyContext context, Waiter waiter) {}
 
@@ -154,6 +149,11 @@ public interface KindMachine {
      */
     default boolean releaseHoldings(ApplyContext context, ObjectId object, SessionId session, boolean expired) {
         throw new IllegalStateException("sessions hold nothing of the " + object);
+    }
+
+    /** Returns whether sessions hold nothing of an object but entries that end with them. Such a session may rest. */
+    default boolean hasOnlyBoundEntries() {
+        return false;
     }
 
     /** Handles the acknowledgement of a returnable outcome: what it granted belongs to the session for good. */

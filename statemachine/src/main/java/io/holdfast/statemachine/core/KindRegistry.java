@@ -23,4 +23,7 @@ public interface KindRegistry {
 
     /** Describes a command. Its machine applies it for the session of the context. */
     Call<ApplyContext, CommandOutcome> describe(Command command);
+
+    /** Returns the exceptions that the commands of all kinds need. */
+    CommandRules rules();
 }

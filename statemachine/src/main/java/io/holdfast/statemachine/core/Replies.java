@@ -102,13 +102,12 @@ public final class Replies {
     }
 
     /**
-     * Returns why the command that was admitted last may not get a result; null if it may. A session can always end its
-     * waits, use locks and semaphores, and give back what it holds, because other sessions may wait for that.
+     * Returns why the command that was admitted last may not get a result; null if it may. A session can always give back
+     * what it holds, because other sessions may wait for that.
      */
     @Nullable
     CommandOutcome refusal(SessionId session, Command command) {
-        boolean isSmall = command.hasCancel() || command.hasLock() || command.hasSemaphore();
-        if (context.usage().quotas().isEmpty() || isSmall) {
+        if (context.usage().quotas().isEmpty() || context.kinds().rules().isAlwaysAnswered(command)) {
             return null;
         }
         SessionRow row = context.rows().require(Tables.SESSIONS, Sessions.key(session));

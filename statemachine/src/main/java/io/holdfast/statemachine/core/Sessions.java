@@ -58,7 +58,7 @@ public final class Sessions {
      *
      * @param mayHaveEntries whether it may also have bound entries, in at most 16 objects
      */
-    public static boolean isIdle(View view, SessionId session, boolean mayHaveEntries) {
+    public static boolean isIdle(KindRegistry kinds, View view, SessionId session, boolean mayHaveEntries) {
         SessionRow row = find(view, session);
         int most = mayHaveEntries ? IDLE_HOLDINGS : 0;
         if (row == null || row.getWaiting() > 0 || row.getHoldings() > most) {
@@ -67,12 +67,12 @@ public final class Sessions {
         // The count is too low until older data is migrated, so the table decides.
         var held = view.scan(Tables.HOLDINGS, Tables.HOLDINGS.key(session.value()), most + 1);
         return held.size() <= most
-                && held.stream().allMatch(each -> hasEntries(view, each.key().number(1)));
+                && held.stream().allMatch(each -> hasEntries(kinds, view, each.key().number(1)));
     }
 
-    private static boolean hasEntries(View view, long object) {
+    private static boolean hasEntries(KindRegistry kinds, View view, long object) {
         ObjectRow row = ObjectRegistry.find(view, new ObjectId(object));
-        return row != null && (row.getKind() == Kind.KIND_DICT || row.getKind() == Kind.KIND_SET);
+        return row != null && kinds.of(row.getKind()).hasOnlyBoundEntries();
     }
 
     /** Returns the session as an owner, with the names that its client has given. */

@@ -188,13 +188,12 @@ public final class Transactions {
     /** Returns whether a parked command waits for no other one, so that it would be parked in each attempt. */
     private boolean isTooLargeForAStep(Command parked) {
         return context.version() >= ClusterVersions.LARGE_STEP_REFUSALS
-                && parked.hasList()
-                && context.machine(Kind.KIND_LIST).waitsAlone(context.rows(), parked);
+                && context.kinds().rules().waitsAlone(context.rows(), parked);
     }
 
-    /** Returns whether permits of a rate limiter are not usable now, which is when the other steps take effect. */
-    private static boolean isDelayed(Reply.Builder reply) {
-        return reply.getRateLimiter().getDelayNanos() > 0;
+    /** Returns whether a grant is not usable now, which is when the other steps take effect. */
+    private boolean isDelayed(Reply.Builder reply) {
+        return context.kinds().rules().isDelayed(reply);
     }
 
     /** Serves each object even if no work is left, because a machine may decide waits before it completes them. */

@@ -118,18 +118,16 @@ public final class WaiterQueues {
         if (instead != null) {
             return instead;
         }
+        row.addAllGuards(context.commandGuards());
         parked.accept(park(object, queue, row, timeout));
         return CommandOutcome.parked();
     }
 
     /**
-     * Parks the current command, and returns the queue with it. Unlike {@link #await} it checks nothing: it is for a
-     * command that changes its object even if its timeout is zero.
+     * Parks the current command, and returns the queue with it. Unlike {@link #await} it checks nothing, and keeps
+     * no guards: it is for a command that takes effect when it begins to wait, even if its timeout is zero.
      */
     public WaitQueue park(ObjectId object, WaitQueue queue, WaiterRow.Builder row, Timeout timeout) {
-        if (!row.hasCondition() && !row.hasBarrier()) { // these take effect when they begin to wait
-            row.addAllGuards(context.commandGuards());
-        }
         SessionId session = context.session();
         row.setSession(session.value())
                 .setSequence(context.sequence())

@@ -367,6 +367,11 @@ public final class DictMachine extends TypedMachine<DictRow, DictCommand> {
     }
 
     @Override
+    public boolean hasOnlyBoundEntries() {
+        return true;
+    }
+
+    @Override
     public boolean mayExpire() {
         return true;
     }

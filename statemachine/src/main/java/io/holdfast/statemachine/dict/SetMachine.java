@@ -188,6 +188,11 @@ public final class SetMachine extends TypedMachine<DictRow, SetCommand> {
     }
 
     @Override
+    public boolean hasOnlyBoundEntries() {
+        return true;
+    }
+
+    @Override
     public boolean mayExpire() {
         return true;
     }

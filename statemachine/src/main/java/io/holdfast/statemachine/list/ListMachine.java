@@ -234,7 +234,7 @@ public final class ListMachine extends TypedMachine<ListRow, ListCommand> {
         new ListCommandQueue(context, waiter.object()).end(waiter, end);
     }
 
-    @Override
+    /** Returns whether a command that was just parked is the only waiter of its list. */
     public boolean waitsAlone(View view, Command parked) {
         ListRow list = require(view, new ObjectId(parked.getList().getObject()));
         return list.getWaiters().getLength() == 1;

@@ -33,10 +33,11 @@ public final class KernelUsage {
     }
 
     private static long parked(WaiterRow waiter) {
-        if (waiter.hasCandidate()) {
-            return Math.max(0, waiter.getCandidate().getSerializedSize() - FREE_CANDIDATE_BYTES);
-        }
-        long bytes = waiter.getList().getRepeat().getTimes() > 1 ? RowUsage.ELEMENT_BYTES : 0; // it is going to grow
+        long bytes = switch (waiter.getDetailsCase()) {
+            case CANDIDATE -> Math.max(0, waiter.getCandidate().getSerializedSize() - FREE_CANDIDATE_BYTES);
+            case LIST -> waiter.getList().getRepeat().getTimes() > 1 ? RowUsage.ELEMENT_BYTES : 0; // it will grow
+            case QUEUE, PERMITS, CONDITION, BARRIER, AWAITS_END, DETAILS_NOT_SET -> 0;
+        };
         for (Value value : ParkedValues.of(waiter)) {
             bytes += RowUsage.element(value);
         }

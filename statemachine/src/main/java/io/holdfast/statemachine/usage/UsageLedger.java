@@ -104,10 +104,10 @@ public final class UsageLedger {
     /**
      * Books the changes of a command. Nothing else has changed since the last {@link #settle}.
      *
-     * @param succeeded whether the command is a transaction whose conditions were true
+     * @param onlyMoves whether the command only moves stored values, so that no quota refuses it
      * @return why the caller must undo the command; null if its changes are permanent
      */
-    public @Nullable Refusal charge(Caller caller, SessionCommand item, boolean succeeded) {
+    public @Nullable Refusal charge(Caller caller, SessionCommand item, boolean onlyMoves) {
         List<Replacement> changes = changes();
         if (!item.getLowDisk().isEmpty()
                 && changes.stream().mapToLong(UsageBooking::growth).sum() > 0) {
@@ -116,24 +116,12 @@ public final class UsageLedger {
         Refusal refusal = null;
         if (!changes.isEmpty()) {
             Map<String, Usage> growth = book(changes, () -> creator(caller));
-            refusal = onlyMoves(item.getCommand(), succeeded) ? null : quotas.refusalAfter(growth);
+            refusal = onlyMoves ? null : quotas.refusalAfter(growth);
         }
         if (refusal == null) {
             rows.keep();
         }
         return refusal;
-    }
-
-    /** Returns whether a command only moves items of queues. Dead letters have their own check. */
-    private static boolean onlyMoves(Command command, boolean succeeded) {
-        if (command.hasTransaction()) {
-            Transaction transaction = command.getTransaction();
-            return (succeeded ? transaction.getThenList() : transaction.getOtherwiseList())
-                    .stream().allMatch(step -> step.hasQuery() || onlyMoves(step.getCommand(), succeeded));
-        }
-        return command.hasQueue()
-                && !command.getQueue().hasPut()
-                && !command.getQueue().hasRedrive();
     }
 
     private List<Replacement> changes() {

@@ -9,11 +9,13 @@ import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.RefusalCode;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ApplyContext;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.CommandOutcome;
+import io.holdfast.statemachine.core.CommandRules;
 import io.holdfast.statemachine.core.EntryApplier;
 import io.holdfast.statemachine.core.KindMachine;
 import io.holdfast.statemachine.core.KindRegistry;
@@ -62,6 +64,11 @@ class TableVersionTest implements KindRegistry {
                 1,
                 LogEntry.newBuilder().setVersion(version).addItems(item).build(),
                 ApplyListener.NONE);
+    }
+
+    @Override
+    public CommandRules rules() {
+        return Kinds.ALL.rules();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.server.gateway.lease.SessionLeases;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.GatewayRequest;
+import io.holdfast.statemachine.Kinds;
 import io.holdfast.statemachine.core.Sessions;
 import java.util.concurrent.TimeUnit;
 
@@ -41,7 +42,7 @@ final class StreamRest {
     void check(Batcher batcher, boolean mayHaveEntries, Runnable done) {
         batcher.add(new GatewayRequest.StateRead(
                 context -> {
-                    isIdle = Sessions.isIdle(context.view(), session, mayHaveEntries);
+                    isIdle = Sessions.isIdle(Kinds.ALL, context.view(), session, mayHaveEntries);
                     done.run();
                 },
                 session,
