@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the results of commands as JSON. */
+/**
+ * Writes the results of commands as JSON. These are Java objects, such as records and decoded values; stored values in
+ * their exact form come from {@code ValueWriter}.
+ */
 public final class Json {
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER) // JDK 17 prints 2e23 as 1.9999999999999998E23

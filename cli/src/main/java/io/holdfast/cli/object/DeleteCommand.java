@@ -29,7 +29,7 @@ public final class DeleteCommand extends ObjectSubcommand {
     }
 
     private void deleteElement(HoldfastClient client, ObjectInfo found, String at) {
-        switch (found.object().kind()) {
+        switch (KeyedKind.of(found.object().kind())) {
             case DICT -> {
                 if (!dict(client).keySet().remove(at)) {
                     throw new CommandFailedException("'" + name + "' has no key '" + at + "'");
@@ -37,7 +37,7 @@ public final class DeleteCommand extends ObjectSubcommand {
             }
             case NAMESPACE -> client.namespace(name).delete(at);
             case LIST -> client.list(name).remove(ValueOption.index(at));
-            default -> throw wrongKind(found, "a dict, namespace or list for a KEY");
+            case ARRAY, NONE -> throw wrongKind(found, "a dict, namespace or list for a KEY");
         }
     }
 }

@@ -109,7 +109,7 @@ public final class GetCommand extends ObjectSubcommand {
             case ARRAY -> List.copyOf(array(client, (ArrayInfo) found).asList());
             case LOCK, RLOCK, READ_WRITE_LOCK, RATE_LIMITER, LOCK_TABLE, CONDITION, SEMAPHORE, BARRIER, QUEUE ->
                 throw wrongKind(found, "shared data; use 'inspect'");
-            default -> fields(found);
+            case UNKNOWN -> fields(found);
         };
     }
 
@@ -129,14 +129,14 @@ public final class GetCommand extends ObjectSubcommand {
     }
 
     private @Nullable Object element(HoldfastClient client, ObjectInfo found, String at) {
-        return switch (found.object().kind()) {
+        return switch (KeyedKind.of(found.object().kind())) {
             case DICT ->
                 Optional.ofNullable(dict(client).get(at))
                         .orElseThrow(() -> new CommandFailedException("'" + name + "' has no key '" + at + "'"));
             case NAMESPACE -> client.namespace(name).get(at);
             case LIST -> client.list(name).get(ValueOption.index(at));
             case ARRAY -> array(client, (ArrayInfo) found).get(ValueOption.index(at));
-            default -> throw wrongKind(found, "a dict, namespace, list or array for a KEY");
+            case NONE -> throw wrongKind(found, "a dict, namespace, list or array for a KEY");
         };
     }
 

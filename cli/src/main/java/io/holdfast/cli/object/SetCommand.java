@@ -71,16 +71,18 @@ public final class SetCommand extends ObjectSubcommand {
     }
 
     private void setWhole(HoldfastClient client, Optional<ObjectInfo> found, String value) {
-        switch (found.map(info -> info.object().kind())
-                .orElse(FLAGS.contains(value) ? ObjectKind.EVENT : ObjectKind.VALUE)) {
-            case VALUE ->
-                setValue(
-                        client,
-                        Typecode.of(found.map(info -> ((ValueInfo) info).typecode())
-                                .orElse(newTypecode(value).letter())),
-                        value);
-            case EVENT -> setEvent(client.event(name), value);
-            default -> throw wrongKind(found.orElseThrow(), "a value or an event; add a KEY to set an element");
+        ObjectKind kind = found.map(info -> info.object().kind())
+                .orElse(FLAGS.contains(value) ? ObjectKind.EVENT : ObjectKind.VALUE);
+        if (kind == ObjectKind.EVENT) {
+            setEvent(client.event(name), value);
+        } else if (kind == ObjectKind.VALUE) {
+            setValue(
+                    client,
+                    Typecode.of(found.map(info -> ((ValueInfo) info).typecode())
+                            .orElse(newTypecode(value).letter())),
+                    value);
+        } else {
+            throw wrongKind(found.orElseThrow(), "a value or an event; add a KEY to set an element");
         }
     }
 
@@ -106,7 +108,7 @@ public final class SetCommand extends ObjectSubcommand {
         if (isSorted) {
             client.sortedDict(name);
         }
-        switch (found.map(info -> info.object().kind()).orElse(ObjectKind.DICT)) {
+        switch (found.map(info -> KeyedKind.of(info.object().kind())).orElse(KeyedKind.DICT)) {
             case DICT -> dict(client).putAll(Map.of(key, value)); // put would have to decode the old value
             case NAMESPACE -> client.namespace(name).set(key, value);
             case LIST -> client.list(name).set(ValueOption.index(key), value);
@@ -117,7 +119,7 @@ public final class SetCommand extends ObjectSubcommand {
                         ValueOption.index(key),
                         argument);
             }
-            default -> throw wrongKind(found.orElseThrow(), "a dict, namespace, list or array for a KEY");
+            case NONE -> throw wrongKind(found.orElseThrow(), "a dict, namespace, list or array for a KEY");
         }
     }
 

@@ -105,6 +105,10 @@ class DumpAndLoadTest {
     void storedValue_raisesTheUsage_returnsInADump_andNeedsExactlyItsQuota(Kind kind) throws IOException {
         var contents = Dump.contents(Inspection.newBuilder().setKind(kind).build(), new RawSession(client)::ask);
         if (contents.isEmpty()) {
+            assertThat(kind.name())
+                    .as("a kind without an adapter for dumps")
+                    .matches("KIND_(UNSPECIFIED|R?LOCK|LOCK_TABLE|READ_WRITE_LOCK|CONDITION|ELECTION|SEMAPHORE"
+                            + "|RATE_LIMITER|BARRIER|EVENT|LATCH)");
             return;
         }
         String name = kind.name().replace("KIND_", "").toLowerCase(Locale.ROOT);

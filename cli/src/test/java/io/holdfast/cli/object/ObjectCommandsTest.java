@@ -217,7 +217,7 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void kindWithoutACaseInGet_showsItsFields() {
+    void unknownKind_showsItsFields() {
         client.latch("fields", 2).countDown();
 
         assertThat(Json.write(GetCommand.fields(client.inspect("fields"))))
