@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.server.config.Endpoint;
-import io.holdfast.server.fixture.Eventually;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** One connection to the API. It sends any headers, unlike the JDK's client. Bodies have ' for each ". */
 final class Http implements AutoCloseable {
@@ -28,6 +29,11 @@ final class Http implements AutoCloseable {
 
     private final Socket socket;
     private final InputStream in;
+
+    /** Begins a wait for real nodes, during which a request may fail. */
+    static ConditionFactory await(String what) {
+        return Awaitility.await(what).atMost(PATIENCE).ignoreExceptions().dontCatchUncaughtExceptions();
+    }
 
     record Answer(int status, Map<String, String> headers, JsonNode json) {
         /** Returns a part of a successful answer. */
@@ -118,10 +124,7 @@ final class Http implements AutoCloseable {
         }
 
         void awaitWaiters(String lock, int count) {
-            Eventually.eventually(
-                    count + " waiters",
-                    PATIENCE,
-                    () -> post("objects/inspect", "{'name':'" + lock + "'}")
+            await(count + " waiters").until(() -> post("objects/inspect", "{'name':'" + lock + "'}")
                                     .json()
                                     .at("/lock/waiters/total")
                                     .asInt(-1)

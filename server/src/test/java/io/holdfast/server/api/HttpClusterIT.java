@@ -9,7 +9,6 @@ import io.holdfast.server.api.Http.Answer;
 import io.holdfast.server.api.Http.Caller;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.fixture.Configs;
-import io.holdfast.server.fixture.Eventually;
 import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.fixture.LogCapture;
 import java.io.IOException;
@@ -46,10 +45,7 @@ class HttpClusterIT {
             cluster.stop("n3");
             configs.maxVersion("n3", ClusterVersions.LATEST);
             cluster.start("n3");
-            Eventually.eventually(
-                    "the version rises",
-                    Http.PATIENCE,
-                    () -> at(cluster, "n3").post("objects/names", "").status() == 200);
+            Http.await("the version rises").until(() -> at(cluster, "n3").post("objects/names", "").status() == 200);
             failOver(cluster.awaitReady());
             cluster.requireEqualHashes();
 
@@ -165,16 +161,10 @@ class HttpClusterIT {
                 two.answer().ok();
                 assertThat(api.post("objects/names", "").error())
                         .isEqualTo("429 RESOURCE_EXHAUSTED limits.connections");
-                Eventually.eventually(
-                        "the session expires",
-                        Http.PATIENCE,
-                        () -> api.get("/metrics").json().asText().contains("holdfast_sessions_expired_total 1"));
+                Http.await("the session expires").until(() -> api.get("/metrics").json().asText().contains("holdfast_sessions_expired_total 1"));
                 one.write(api.request("POST /v1/lock/release", hold)).answer().ok(); // the shared one does not
             }
-            Eventually.eventually(
-                    "there is room",
-                    Http.PATIENCE,
-                    () -> api.post("objects/names", "").status() == 200);
+            Http.await("there is room").until(() -> api.post("objects/names", "").status() == 200);
         }
     }
 

@@ -11,7 +11,6 @@ import io.holdfast.server.api.Http.Caller;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.fixture.Configs;
-import io.holdfast.server.fixture.Eventually;
 import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.server.remote.TrialAccess;
@@ -89,19 +88,13 @@ class HttpSecurityIT {
 
     private static Caller with(AccessChanged token) {
         Caller caller = anonymous().with("Authorization: Bearer " + token.getToken());
-        Eventually.eventually(
-                "the follower has the token",
-                Http.PATIENCE,
-                () -> caller.post("objects/names", "").status() == 200);
+        Http.await("the follower has the token").until(() -> caller.post("objects/names", "").status() == 200);
         return caller;
     }
 
     private static void awaitAudit(String log, String line) {
         Path file = cluster.configs().member(cluster.leader()).data().resolve("audit/" + log + ".0.log");
-        Eventually.eventually(
-                line,
-                Http.PATIENCE,
-                () -> Pattern.compile(line).matcher(Files.readString(file)).find());
+        Http.await(line).until(() -> Pattern.compile(line).matcher(Files.readString(file)).find());
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class LeaderCallsTest {
 
     @Test
     void newStream_followsTheQueuedCommandsOfItsPredecessor() {
-        eventually("nothing waits", PATIENCE, batcher::isIdle);
+        Awaitility.await("nothing waits").atMost(PATIENCE).until(batcher::isIdle);
         batcher.entryApplied(true, false); // holds the requests until the next entry
         List<CompletableFuture<CallResponse>> queued = new ArrayList<>();
         for (int i = 0; i < CALLS; i++) {

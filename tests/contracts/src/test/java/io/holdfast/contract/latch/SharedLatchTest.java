@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,7 +155,7 @@ class SharedLatchTest {
         CompletableFuture.allOf(down, waiting).get();
         assertThat(latch.getCountAsync().get()).isEqualTo(3);
         assertThat(latch.awaitAsync(Duration.ZERO).get()).isFalse();
-        Await.until(() -> latch.stale().getCount().value() == 3);
+        Awaitility.await().until(() -> latch.stale().getCount().value() == 3);
     }
 
     @Test
