@@ -23,12 +23,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: .ci/install cc=gcc ip=iproute2
+      - run: .ci/install promtool=prometheus cc=gcc ip=iproute2
       # Without root, the tests with network namespaces are skipped.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" mvn -B -Pnightly verify
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/chart -m nightly
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" KUBERNETES_VERSION=1.25 .ci/chart
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" KUBERNETES_VERSION=1.25 .ci/chart -m ''
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" dist/release
       - name: Keep the reports of failed tests
         if: failure()

@@ -22,7 +22,7 @@ class Pod(Sandbox):
     def __init__(self, api, host, pod):
         self.api, self.folder, self.pod, self.ready = api, host.folder, pod, False
         self.name, self.uid = pod["metadata"]["name"], pod["metadata"]["uid"]
-        self.terminating = False
+        self.terminating, self.created = False, time.monotonic()
         (self.container,) = pod["spec"]["containers"]
         assert self.container["securityContext"]["readOnlyRootFilesystem"]
         ids = pod["spec"]["securityContext"]

@@ -256,3 +256,16 @@ def test_backups_and_metrics_use_their_tokens(release):
     job = backup_job(release)
     assert b"is complete" in job.execute(*job.command)
     assert release.metric(release.pods["holdfast-0"], "holdfast_members") == 3
+
+
+@pytest.mark.nightly
+def test_upgrade_pauses_after_each_node(release):
+    """The controller of Kubernetes 1.32 and earlier ignores minReadySeconds, so the next node must wait itself."""
+    pause = 30
+    release.upgrade(f"minReadySeconds={pause}")
+    release.await_rollout()
+    with load(release, "pause"):
+        release.upgrade("config.limits.sessions=2345")
+        release.await_rollout()
+    last, second, first = (release.pods[f"holdfast-{number}"].created for number in range(3))
+    assert min(second - first, last - second) >= pause
