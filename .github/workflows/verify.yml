@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the test of the upgrade builds the last release
+          fetch-depth: 0 # tests read the history
       - uses: actions/setup-java@v4
         with:
           distribution: temurin

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HostileShapesTest {
     @Test
+    @Tag("slow")
     void map_whoseKeysHaveOneHashCode_isChecked() {
         List<Value> keys = new ArrayList<>(LongStream.rangeClosed(1, 200_000)
                 .mapToObj(i -> TestValues.integer(i << 32 | i))

@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes that advertise other addresses than they listen on. */
 @Timeout(600)
+@Tag("nightly")
 class AddressesIT {
     @TempDir
     private Path folder;

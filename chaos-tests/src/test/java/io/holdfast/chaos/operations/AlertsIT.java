@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ class AlertsIT {
     }
 
     @Test
+    @Tag("nightly")
     void eachFault_firesItsAlertAndNoOther() throws Exception {
         try (ProcessCluster cluster =
                 ProcessCluster.prepare(ClusterPlan.of(3).shortLived().withSettings(SETTINGS))) {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * the client of that release. After a failure, the data and the logs stay in the cluster's folder.
  */
 @Timeout(1800)
+@Tag("nightly")
 class ReleaseUpgradeIT {
     /** Commit of the last release. */
     private static final String RELEASE = System.getProperty("release", "da5f58a");

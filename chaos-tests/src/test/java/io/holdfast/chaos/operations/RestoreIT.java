@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a backup under load, restores it elsewhere, and recovers that cluster from the loss of its majority. */
 @Timeout(900)
+@Tag("nightly")
 class RestoreIT {
     @TempDir
     private Path folder;

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests dump and load for a user that may read, write and create below one prefix. */
 @Timeout(180)
+@Tag("slow")
 class DumpRightsTest {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(

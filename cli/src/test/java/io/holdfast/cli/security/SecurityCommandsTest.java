@@ -25,12 +25,14 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the steps of the documentation, from new certificates to a lost password of root. */
 @Timeout(180)
+@Tag("slow")
 class SecurityCommandsTest {
     @TempDir
     private Path folder;

@@ -13,9 +13,11 @@ import io.holdfast.testing.HoldfastTestCluster;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stores values as JSON in a cluster, which compares them. */
+@Tag("slow")
 class JacksonOnAClusterTest {
     @Test
     void values_areStored_comparedAndReadBack_byTypedAndRegisteredCodecs() {

@@ -14,10 +14,12 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests both observers on a real client, behind an observer that fails. */
+@Tag("slow")
 class ObserversTest {
     @RegisterExtension
     static final OpenTelemetryExtension traces = OpenTelemetryExtension.create();

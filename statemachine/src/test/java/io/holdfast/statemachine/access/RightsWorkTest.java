@@ -14,6 +14,7 @@ import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.values.ValueRules;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,6 +88,7 @@ class RightsWorkTest {
     }
 
     @Test
+    @Tag("slow")
     void referencesWithSeparateContainers_readOneRowForEach_andStillFindHandles() {
         int paths = 80;
         int depth = 60;

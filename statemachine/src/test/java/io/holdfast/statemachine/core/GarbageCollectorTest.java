@@ -264,7 +264,7 @@ class GarbageCollectorTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("nightly")
     void chain_ofManyObjects_goesInBoundedSteps() {
         List<ObjectId> chain =
                 new ArrayList<>(List.of(script.openObject(script.session("a"), "root", DictDsl.PARAMETERS)));

@@ -20,6 +20,7 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.value.ValueDsl;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RepliesTest {
@@ -254,6 +255,7 @@ class RepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void outcomesOverTheBound_areAViolation_untilSomeAreAcknowledged() {
         SessionId b = script.open("b");
         int bound = Limits.OUTCOMES_PER_SESSION;
@@ -273,6 +275,7 @@ class RepliesTest {
     }
 
     @Test
+    @Tag("slow")
     void waitsDoNotCountTowardsTheBound_andCanStillBeGrantedAtIt() {
         SessionId b = script.open("b");
         script.play("a lock.acquire L | a granted #1");

@@ -18,6 +18,7 @@ import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.store.Tables;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of feeds, their limits and rights, and the bounds of the history. */
@@ -116,6 +117,7 @@ class FeedsTest {
     }
 
     @Test
+    @Tag("slow")
     void history_inEntriesWithoutWork_staysWithinItsBytes() {
         Watcher late = Watcher.of(script, "D");
         script.work(1);

@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -114,6 +115,7 @@ class IncrementalCommandTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void commandThatTouchesMuch_takesSeveralEntries_andIsSeenWhenItIsDone(Large large) {
         if (large == Large.REMOVE_THE_LAST) {
             set(SIZE - 1, TestValues.integer(SIZE));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ class ListTreeTest {
     }
 
     @Test
+    @Tag("slow")
     void removing_joinsSmallNodes() {
         splice(0, 0, LongStream.range(0, 100_000).mapToObj(TestValues::integer).toList());
         SplittableRandom random = new SplittableRandom(5);

@@ -290,7 +290,7 @@ class QueueTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("nightly")
     void chainOfDeadLetterQueues_howeverLong_isReclaimed() {
         script.play("a create Q0 queue | a created");
         for (int i = 1; i <= 3_000; i++) {

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
  * failovers and restarts from snapshots. Options: {@code -Dseed=7 -Dsteps=20000}.
  */
 @Timeout(1_800)
+@Tag("nightly")
 class AccessModelIT {
     private static final List<String> USERS = List.of("u0", "u1", "u2", "u3", "u4", "u5");
     private static final List<String> ROLES = List.of("r0", "r1", "r2");

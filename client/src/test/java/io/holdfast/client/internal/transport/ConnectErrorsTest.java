@@ -31,6 +31,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * no stack traces.
  */
 @Timeout(60)
+@Tag("slow")
 class ConnectErrorsTest {
     /** Timeout for a wait that must end for another reason. */
     private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import junit.framework.TestSuite;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>No test of the suite fails. The tests that try every sequence of five calls of an iterator are left out, because
  * they take most of the time. {@link #iterator_inEverySequenceOfThreeCalls} replaces them.
  */
+@Tag("slow")
 class SharedArrayContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -252,6 +253,7 @@ class SharedArrayTest {
     }
 
     @Test
+    @Tag("slow")
     void largeArray_isMadeAtOnce_andReadAndWrittenInRanges() throws Exception {
         int length = 10_000_000;
         SharedArray<Long> array = client.array(shared.name(), Typecode.INT32, length);
@@ -275,6 +277,7 @@ class SharedArrayTest {
     }
 
     @Test
+    @Tag("slow")
     void read_ofMoreThanAMessage_isOfOneInstant() throws Exception {
         int length = 300_000;
         String name = shared.name();

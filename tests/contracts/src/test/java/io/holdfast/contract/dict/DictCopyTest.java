@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -45,6 +46,7 @@ class DictCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void largeDict_thatIsWritten_isReadAsOfOneInstant() throws Exception {
         dict.update(all(0));
         AtomicBoolean done = new AtomicBoolean();
@@ -69,6 +71,7 @@ class DictCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void equalsHashCodeAndToString_areThoseOfAMap() {
         Map<String, Long> expected = all(7);
         dict.update(expected);

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import junit.framework.TestSuite;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Runs the whole suite of guava-testlib for {@link java.util.concurrent.ConcurrentMap}: general purpose, in the order
  * of insertion, of any size.
  */
+@Tag("slow")
 class SharedDictContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

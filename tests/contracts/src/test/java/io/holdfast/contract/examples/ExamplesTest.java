@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class ExamplesTest {
 
     @ParameterizedTest
     @MethodSource("recipes")
+    @Tag("slow")
     void recipe_showsTheCodeAndTheOutputOfItsProgram(String name) throws Exception {
         String file = name.replaceAll("(?<=.)([A-Z])", "-$1").toLowerCase(Locale.ROOT) + ".md";
         String page = Files.readString(ROOT.resolve("docs/recipes/" + file));

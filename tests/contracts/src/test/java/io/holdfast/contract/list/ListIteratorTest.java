@@ -18,6 +18,7 @@ import java.util.ListIterator;
 import java.util.NoSuchElementException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -54,6 +55,7 @@ class ListIteratorTest {
     }
 
     @Test
+    @Tag("slow")
     void listIterator_inEverySequenceOfThreeCalls() {
         new ListIteratorTester<Long>(3, List.of(7L), IteratorFeature.MODIFIABLE, List.of(1L, 2L), 0) {
             @Override

@@ -27,6 +27,7 @@ import java.util.NoSuchElementException;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -242,6 +243,7 @@ class SharedListTest {
     }
 
     @Test
+    @Tag("slow")
     void longList_takesAFewCommands() {
         List<Object> many = new ArrayList<>(LongStream.range(0, 25_000).boxed().toList());
         list.addAll(many);

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests waits that end while their grant is on its way: either the caller has the lock, or nobody has. Each test causes
  * both at nearly the same moment, many times, and then checks that the lock is free.
  */
+@Tag("slow")
 class LockRacesTest {
     private static final int ROUNDS = 60;
     private static final long SEED = 20_261_122;

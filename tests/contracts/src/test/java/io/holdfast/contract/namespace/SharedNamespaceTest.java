@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -120,6 +121,7 @@ class SharedNamespaceTest {
     }
 
     @Test
+    @Tag("slow")
     void largeNamespace_thatIsWritten_isReadAsOfOneInstant() throws Exception {
         CompletableFuture.allOf(IntStream.range(1_000, 2_500)
                         .mapToObj(i -> namespace.setAsync("x" + i, 0))

@@ -9,10 +9,12 @@ import io.holdfast.contract.SharedCluster;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that bulk calls are split at the limit of references. */
+@Tag("slow")
 class BulkReferencesTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

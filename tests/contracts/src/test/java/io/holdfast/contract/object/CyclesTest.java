@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -146,6 +147,7 @@ class CyclesTest {
     }
 
     @Test
+    @Tag("slow")
     void chainOfObjects_thatIsTooLong_hasNoHash() {
         SharedList<Object> end = client.newList();
         SharedList<Object> chain = end;

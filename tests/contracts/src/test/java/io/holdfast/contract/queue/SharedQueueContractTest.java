@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import junit.framework.TestSuite;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>No test of the suite fails. The tests that try every sequence of five calls of an iterator are left out: they
  * create thousands of queues to test the same iterator.
  */
+@Tag("slow")
 class SharedQueueContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -160,6 +161,7 @@ class SharedQueueTest {
     }
 
     @Test
+    @Tag("slow")
     void takersThatAreInterruptedAllTheTime_loseNothing() throws Exception {
         SharedQueue<Long> queue = queue(0);
         List<Long> taken = new ArrayList<>();
@@ -324,6 +326,7 @@ class SharedQueueTest {
     }
 
     @Test
+    @Tag("slow")
     void longQueue_isLookedThroughInParts() throws Exception {
         SharedQueue<Long> queue = queue(0);
         for (int i = 0; i < 3; i++) {

@@ -12,6 +12,7 @@ import io.holdfast.contract.SharedCluster;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Timeout(120)
 @SuppressWarnings("WaitNotInLoop") // nobody waits for a signal
+@Tag("slow")
 class ClassLoaderTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

@@ -14,12 +14,14 @@ import java.util.Arrays;
 import java.util.Set;
 import junit.framework.TestSuite;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs the whole suite of guava-testlib for {@link Set}: general purpose, with null, in the order of insertion. */
+@Tag("slow")
 class SharedSetContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

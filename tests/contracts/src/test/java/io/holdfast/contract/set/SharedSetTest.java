@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -66,6 +67,7 @@ class SharedSetTest {
     }
 
     @Test
+    @Tag("slow")
     void manyElements_areSplitByBulkMethods_andRefusedByUpdate() {
         List<Long> many = LongStream.rangeClosed(0, 5_000).boxed().toList();
         assertThatThrownBy(() -> set.update(List.of(), many)).hasMessageContaining("at most 5000 elements");
@@ -78,6 +80,7 @@ class SharedSetTest {
     }
 
     @Test
+    @Tag("slow")
     void largeElements_areSplitByTheirBytes_andInvalidOnesChangeNothing() {
         SharedSet<Object> any = client.newSet();
         any.addAll(IntStream.range(0, 55).mapToObj(i -> i + "x".repeat(60_000)).toList());
