@@ -124,7 +124,8 @@ final class Http implements AutoCloseable {
         }
 
         void awaitWaiters(String lock, int count) {
-            await(count + " waiters").until(() -> post("objects/inspect", "{'name':'" + lock + "'}")
+            await(count + " waiters")
+                    .until(() -> post("objects/inspect", "{'name':'" + lock + "'}")
                                     .json()
                                     .at("/lock/waiters/total")
                                     .asInt(-1)

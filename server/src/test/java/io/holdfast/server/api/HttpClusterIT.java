@@ -45,7 +45,8 @@ class HttpClusterIT {
             cluster.stop("n3");
             configs.maxVersion("n3", ClusterVersions.LATEST);
             cluster.start("n3");
-            Http.await("the version rises").until(() -> at(cluster, "n3").post("objects/names", "").status() == 200);
+            Http.await("the version rises")
+                    .until(() -> at(cluster, "n3").post("objects/names", "").status() == 200);
             failOver(cluster.awaitReady());
             cluster.requireEqualHashes();
 
@@ -161,10 +162,12 @@ class HttpClusterIT {
                 two.answer().ok();
                 assertThat(api.post("objects/names", "").error())
                         .isEqualTo("429 RESOURCE_EXHAUSTED limits.connections");
-                Http.await("the session expires").until(() -> api.get("/metrics").json().asText().contains("holdfast_sessions_expired_total 1"));
+                Http.await("the session expires")
+                        .until(() -> api.get("/metrics").json().asText().contains("holdfast_sessions_expired_total 1"));
                 one.write(api.request("POST /v1/lock/release", hold)).answer().ok(); // the shared one does not
             }
-            Http.await("there is room").until(() -> api.post("objects/names", "").status() == 200);
+            Http.await("there is room")
+                    .until(() -> api.post("objects/names", "").status() == 200);
         }
     }
 

@@ -88,13 +88,16 @@ class HttpSecurityIT {
 
     private static Caller with(AccessChanged token) {
         Caller caller = anonymous().with("Authorization: Bearer " + token.getToken());
-        Http.await("the follower has the token").until(() -> caller.post("objects/names", "").status() == 200);
+        Http.await("the follower has the token")
+                .until(() -> caller.post("objects/names", "").status() == 200);
         return caller;
     }
 
     private static void awaitAudit(String log, String line) {
         Path file = cluster.configs().member(cluster.leader()).data().resolve("audit/" + log + ".0.log");
-        Http.await(line).until(() -> Pattern.compile(line).matcher(Files.readString(file)).find());
+        Http.await(line)
+                .until(() ->
+                        Pattern.compile(line).matcher(Files.readString(file)).find());
     }
 
     @Test

@@ -4,7 +4,6 @@ package io.holdfast.statemachine.core;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Comparison;
 import io.holdfast.protocol.v1.Comparison.Operator;
-import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.values.ValueRules;
 import java.math.BigInteger;

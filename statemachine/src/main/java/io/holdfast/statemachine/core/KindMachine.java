@@ -3,7 +3,6 @@ package io.holdfast.statemachine.core;
 
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
-import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Reply;

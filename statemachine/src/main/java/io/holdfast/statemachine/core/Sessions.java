@@ -5,7 +5,6 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Owner;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.log.SessionMode;
@@ -67,7 +66,8 @@ public final class Sessions {
         // The count is too low until older data is migrated, so the table decides.
         var held = view.scan(Tables.HOLDINGS, Tables.HOLDINGS.key(session.value()), most + 1);
         return held.size() <= most
-                && held.stream().allMatch(each -> hasEntries(kinds, view, each.key().number(1)));
+                && held.stream()
+                        .allMatch(each -> hasEntries(kinds, view, each.key().number(1)));
     }
 
     private static boolean hasEntries(KindRegistry kinds, View view, long object) {

@@ -6,7 +6,6 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Command;
-import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Reply;

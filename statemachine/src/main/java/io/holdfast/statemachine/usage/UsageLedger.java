@@ -3,10 +3,8 @@ package io.holdfast.statemachine.usage;
 
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.ObjectId;
-import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Grant;
 import io.holdfast.protocol.v1.Refusal;
-import io.holdfast.protocol.v1.Transaction;
 import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.SessionCommand;
