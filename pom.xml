@@ -156,7 +156,7 @@
 
     <!-- The first tier of tests, as JUnit's tag expressions; docs/testing.md explains the tiers. -->
     <unit.tags>!(slow | nightly)</unit.tags>
-    <it.tags>smoke</it.tags>
+    <it.tags>any() &amp; none()</it.tags> <!-- no test -->
 
     <!-- Number of JVMs that run the test classes of a module. Modules that others wait for have two. -->
     <test.forks>1</test.forks>
@@ -767,7 +767,7 @@
       <id>slow</id>
       <properties>
         <unit.tags>slow</unit.tags>
-        <it.tags>!(smoke | nightly)</it.tags>
+        <it.tags>!nightly</it.tags>
       </properties>
     </profile>
 

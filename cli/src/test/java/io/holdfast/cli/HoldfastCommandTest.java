@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class HoldfastCommandTest {
                 "objects jobs/",
                 "get x"
             })
+    @Tag("slow")
     void badConfiguration_isOneLine_andEndsWith2(String command) throws IOException {
         Path file = Files.writeString(folder.resolve("bad.yaml"), "cluster: x\n");
 
@@ -123,6 +125,7 @@ class HoldfastCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"node -n n1", "up"})
+    @Tag("slow")
     void portInUse_isOneLine_andEndsWith2(String command) throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Path file = config(taken.getLocalPort());

@@ -18,9 +18,11 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.holdfast.client.internal.object.KindDescriptor;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the kinds stay apart, and the boundary between the API of the client and its implementation. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.holdfast.client";
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -145,6 +146,7 @@ class FlowTest {
     }
 
     @Test
+    @Tag("slow")
     void waitersOfOneLock_doNotKeepAnotherThreadFromAFreeLock() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1);
                 HoldfastClient client = cluster.client().connect()) {

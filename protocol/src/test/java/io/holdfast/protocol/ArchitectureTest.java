@@ -6,9 +6,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the protocol depends on protobuf and gRPC alone, so that each client can use it. */
+@Tag("slow")
 class ArchitectureTest {
     /** The production classes of this module, including generated ones. */
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -27,9 +27,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the names of classes, the creation of threads, and that the server has no rules for the kinds of objects. */
+@Tag("slow")
 class ArchitectureTest {
     /** The production classes of this module. */
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the search with the enumeration of all orders, and tests it with falsifications of a recorded history. */
+@Tag("slow")
 class LinearizationSearchTest {
 
     private final Random random = new Random(Long.getLong("seed", 1));

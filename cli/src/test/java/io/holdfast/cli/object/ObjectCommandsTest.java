@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands for objects and sessions against a real node. */
 @Timeout(120)
+@Tag("slow")
 class ObjectCommandsTest {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(

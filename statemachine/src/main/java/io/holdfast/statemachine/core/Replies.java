@@ -102,8 +102,8 @@ public final class Replies {
     }
 
     /**
-     * Returns why the command that was admitted last may not get a result; null if it may. A session can always give back
-     * what it holds, because other sessions may wait for that.
+     * Returns why the command that was admitted last may not get a result; null if it may. A session can always give
+     * back what it holds, because other sessions may wait for that.
      */
     @Nullable
     CommandOutcome refusal(SessionId session, Command command) {

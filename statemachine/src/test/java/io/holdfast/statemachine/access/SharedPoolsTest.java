@@ -12,6 +12,7 @@ import io.holdfast.statemachine.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class SharedPoolsTest {
                 "a open a/e event; a event.wait a/e 1s",
                 "a open a/r rate_limiter 1 1s 1; a rate_limiter.reserve a/r k# 1 0"
             })
+    @Tag("slow")
     void manyDueTimers_delayThoseOfAnotherUser_byOneTurn(String commands) {
         for (int i = 0; i < TIMERS; i++) {
             List.of(commands.replace("#", "" + i).split(";")).forEach(script::answer);
@@ -64,6 +66,7 @@ class SharedPoolsTest {
     }
 
     @Test
+    @Tag("slow")
     void pagesOfALargeDict_leaveTheRowsOfAnotherUserInTheCache() {
         List.of("a open a/d dict", "b open b/d dict", "b dict.put b/d 1 'cached'")
                 .forEach(script::answer);

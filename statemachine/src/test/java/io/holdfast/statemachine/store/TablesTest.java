@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TablesTest {
@@ -30,6 +31,7 @@ class TablesTest {
 
     /** The checks of the stored schema and of leftover rows see only the listed tables. */
     @Test
+    @Tag("slow")
     void tables_areAllListed_underTheirOwnNames() throws IllegalAccessException {
         List<Field> constants = new ClassFileImporter()
                 .importUrl(Tables.class.getProtectionDomain().getCodeSource().getLocation()).stream()

@@ -4,6 +4,6 @@ package io.holdfast.statemachine.world;
 /** The worlds of the second tier. Their seeds follow those of {@link WorldTest}. */
 class MoreWorldsIT extends Worlds {
     MoreWorldsIT() {
-        super(WorldTest.SEEDS, 84, STEPS);
+        super(WorldTest.SEEDS, 92, STEPS);
     }
 }

@@ -42,6 +42,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -171,6 +172,7 @@ class CodecPropertiesTest {
 
     @ParameterizedTest
     @MethodSource("types")
+    @Tag("slow")
     void equalValues_haveEqualEncodings(Class<?> type) {
         for (Codec<Object> codec : List.of(typed(type), Codecs.standard().objects())) {
             for (int seed = 0; seed < SEEDS; seed++) {
