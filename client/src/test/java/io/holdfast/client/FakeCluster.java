@@ -92,6 +92,7 @@ public final class FakeCluster implements AutoCloseable {
     final Set<Long> noncesOnStreams = ConcurrentHashMap.newKeySet();
 
     private final Set<StreamObserver<KeepAliveAnswer>> keepAliveStreams = new LinkedHashSet<>();
+    private final Set<StreamObserver<ServerFrame>> sessionStreams = ConcurrentHashMap.newKeySet();
     private long keepAlivesOnSessions;
     private long keepAlivesOnStreams;
     private boolean keepAliveStreamsRefused;
@@ -221,6 +222,11 @@ public final class FakeCluster implements AutoCloseable {
         } finally {
             monitor.unlock();
         }
+    }
+
+    /** Returns the number of open streams that have, or have had, a session. */
+    int sessionStreams() {
+        return sessionStreams.size();
     }
 
     /** Returns the number of keep-alives that arrived over streams of sessions. */
@@ -716,6 +722,9 @@ public final class FakeCluster implements AutoCloseable {
                         locked(() -> {
                             if (!frozen) {
                                 session = handle(frame, session, out);
+                                if (session != null) {
+                                    sessionStreams.add(out);
+                                }
                             }
                         });
                     }
@@ -732,6 +741,7 @@ public final class FakeCluster implements AutoCloseable {
 
                     private void gone() {
                         locked(() -> {
+                            sessionStreams.remove(out);
                             if (session != null && session.out == out) {
                                 session.out = null;
                             }

@@ -49,6 +49,9 @@ final class LeaderSearch {
     private final ConnectAttempts attempts;
     private final SuccessorCheck successor;
     private @Nullable Connection connection;
+    /** The last connection to a leader. Its end would begin the grace period, which a slow search could miss. */
+    private @Nullable Connection former;
+
     private @Nullable Future<?> attemptTimeout;
     private boolean welcomed;
     /** Time at which the last attempt began, or the next one is due. */
@@ -198,6 +201,7 @@ final class LeaderSearch {
         Connection leader = connection;
         if (leader != null) {
             welcomed = true;
+            closeFormer("Another connection was welcomed");
             stopAttemptTimeout();
             attempts.reset();
             candidates.welcomed(leader.route(), welcome);
@@ -342,10 +346,11 @@ final class LeaderSearch {
         return connection.progress().step() == ConnectProgress.Step.OPEN;
     }
 
-    /** Abandons the connection, if there is one. Requests wait for the next one. */
+    /** Stops using the connection, if there is one. Requests wait for the next one. */
     void leave(String why) {
         Connection left = connection;
         if (welcomed) {
+            former = left;
             candidates.disconnected(now());
         } else if (left != null && isOpen(left)) {
             candidates.reached(left.route());
@@ -357,6 +362,19 @@ final class LeaderSearch {
         if (left != null) {
             keeper.stopKeepAlives(why);
             left.session().detach();
+            if (left == former) {
+                left.mute();
+            } else {
+                left.abandon(why);
+            }
+        }
+    }
+
+    /** Closes the last connection to a leader, because the session has another one, or has ended. */
+    void closeFormer(String why) {
+        Connection left = former;
+        former = null;
+        if (left != null) {
             left.abandon(why);
         }
     }

@@ -208,6 +208,7 @@ public final class SessionKeeper implements AutoCloseable {
     /** Ends the session in this client, and the session thread. */
     private void end() {
         search.leave("The client is closed");
+        search.closeFormer("The client is closed");
         session.end(SessionKeeper::closedException);
         ended.complete(null);
         thread.shutdown();
@@ -368,5 +369,6 @@ public final class SessionKeeper implements AutoCloseable {
         LOG.warn("session lost session={} reason={}", lost.id(), why);
         notifier.report(SessionState.LOST);
         search.againFromHere("Its session is lost");
+        search.closeFormer("Its session is lost");
     }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
     private final ManagedChannel channel;
     private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicBoolean released = new AtomicBoolean();
     private @Nullable ClientCallStreamObserver<Q> out;
 
     protected NodeStream(ManagedChannel channel) {
@@ -37,7 +38,7 @@ public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
     /** Handles a message. Runs on the transport's thread and must not block. */
     protected abstract void messageReceived(R message);
 
-    /** Handles the end of the stream, unless {@link #abandon} has ended it. Must not block. */
+    /** Handles the end of the stream, unless it is muted or abandoned. Must not block. */
     protected abstract void ended(Status status);
 
     /** Returns whether the stream is open and the transport is ready to send. */
@@ -63,19 +64,27 @@ public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
 
     /** Ends the stream without a call of {@link #ended}. */
     public final void abandon(String why) {
-        if (over.compareAndSet(false, true)) {
-            release(why);
-        }
+        mute();
+        release(why);
+    }
+
+    /** Stops the messages and events, but keeps the stream open until {@link #abandon}, or until the node ends it. */
+    public final void mute() {
+        over.set(true);
     }
 
     private void finish(Status status) {
-        if (over.compareAndSet(false, true)) {
-            release("The stream is over");
+        boolean isReported = over.compareAndSet(false, true);
+        release("The stream is over");
+        if (isReported) {
             ended(status);
         }
     }
 
     private void release(String why) {
+        if (!released.compareAndSet(false, true)) {
+            return;
+        }
         ClientCallStreamObserver<Q> stream = out;
         if (stream != null) {
             stream.cancel(why, null);
