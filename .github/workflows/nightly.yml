@@ -24,7 +24,7 @@ jobs:
           distribution: temurin
           java-version: 17
       - run: .ci/install promtool=prometheus cc=gcc ip=iproute2
-      # Without root, the tests with network namespaces are skipped.
+      # Without root, the tests of alerts and with network namespaces are skipped.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" mvn -B -Pnightly verify
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/chart -m nightly

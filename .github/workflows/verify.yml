@@ -17,15 +17,13 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0 # tests read the history
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: 17
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      # Without root, the tests of alerts and of broken links are skipped.
+      # The test of the chart needs root.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - name: Keep the reports of failed tests
         if: failure()

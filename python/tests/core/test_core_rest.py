@@ -2,9 +2,10 @@
 """Sessions that rest, with a real node. A rest lasts 5 s, and the grace period 2 s."""
 
 import time
+from contextlib import closing
 
 from commands import acquire, add, counter, number, opened, release
-from nodes import until
+from nodes import Cluster, until
 
 from holdfast._core import pb
 from holdfast._core.heartbeat import Heartbeat
@@ -55,3 +56,13 @@ def test_session_survives_a_silent_connection_during_a_rest(link, name):
     link.keeper._stream.send = lambda *_: None
     assert number(link.call(add(value))) == 1
     assert link.session is session
+
+
+def test_silent_connection_makes_room_for_the_next_at_a_limit(connect, name, tmp_path):
+    with closing(Cluster(tmp_path, 1)) as cluster:
+        cluster.config.write_text(cluster.config.read_text() + "\nlimits: {sessions: 1, connections: 1}\n")
+        link = connect(cluster.start().endpoints, ttl=20)
+        value, session = counter(link, name), link.session
+        link.keeper._stream.send = lambda *_: None
+        assert number(link.call(add(value))) == 1
+        assert link.session is session

@@ -166,6 +166,8 @@ class Keeper:
         if stream and stream.failure and stream is self._stream:
             if self._heartbeat:
                 self._ledger.cuts.reason = f"{stream.route}: {stream.failure}"
+            if self._silent and self._silent.route == stream.route:  # a node at a limit ends new connections
+                self._keep_open(None)
             self._leave(stream.failure)
 
     def _advance(self) -> None:
@@ -346,6 +348,8 @@ class Keeper:
     def _refused(self, refused: pb.StreamRefused) -> None:
         was_hello = not self._heartbeat
         self._leave(f"the node refused the session: {refused.detail}")
+        if "limits.connections" in refused.detail:  # the node counts the silent connection too
+            self._keep_open(None)
         if self.session.id:
             if was_hello and not refused.retry:
                 self._lose(f"the cluster refused to resume it: {refused.detail.rstrip('.')}")

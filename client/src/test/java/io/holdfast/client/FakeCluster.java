@@ -157,6 +157,11 @@ public final class FakeCluster implements AutoCloseable {
         locked(() -> nodes.get(node).frozen = true);
     }
 
+    /** Makes a node end each new stream of a session without a reason, as at its limit of TCP connections. */
+    void endNewStreams(int node) {
+        locked(() -> nodes.get(node).endsNewStreams = true);
+    }
+
     /** Makes a node answer stale reads from a state without objects. */
     public void fallBehind(int node) {
         locked(() -> nodes.get(node).behind = true);
@@ -636,6 +641,7 @@ public final class FakeCluster implements AutoCloseable {
         private final int port;
         private volatile boolean frozen;
         private volatile boolean behind;
+        private volatile boolean endsNewStreams;
         private volatile String cluster = "";
         private volatile StreamRefused refusal = StreamRefused.getDefaultInstance();
 
@@ -714,6 +720,9 @@ public final class FakeCluster implements AutoCloseable {
 
             @Override
             public StreamObserver<ClientFrame> connect(StreamObserver<ServerFrame> out) {
+                if (endsNewStreams) {
+                    out.onError(Status.UNAVAILABLE.asRuntimeException());
+                }
                 return new StreamObserver<>() {
                     private Session session;
 

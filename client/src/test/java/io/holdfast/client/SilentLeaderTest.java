@@ -42,6 +42,24 @@ class SilentLeaderTest {
     }
 
     @Test
+    void connection_ends_ifTheNextOneIsRefusedAtALimit() {
+        assertThat(cluster.sessionStreams()).isEqualTo(1);
+
+        cluster.refuseHellos(1, "The user has reached the limit of 1 (limits.connections-per-user).", true);
+
+        await().until(() -> cluster.sessionStreams() == 0);
+    }
+
+    @Test
+    void connection_ends_ifItsNodeEndsTheNextOne() {
+        assertThat(cluster.sessionStreams()).isEqualTo(1);
+
+        cluster.endNewStreams(0);
+
+        await().until(() -> cluster.sessionStreams() == 0);
+    }
+
+    @Test
     void connection_endsWithTheClient() {
         assertThat(cluster.sessionStreams()).isEqualTo(1);
 

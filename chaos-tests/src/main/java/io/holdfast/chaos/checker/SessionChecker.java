@@ -46,7 +46,7 @@ final class SessionChecker implements Checker {
         boolean wasDisconnected = history.of(RunKeys.FAULT).stream()
                 .anyMatch(
                         fault -> fault.argument(0) == 1 && fault.start() < loss.start() && fault.end() > last.start());
-        // A client closes a silent connection itself, and then reports that it is suspended.
+        // A client may close a silent connection itself, and then reports that it is suspended.
         boolean wasSuspended = loss.detail().equals("SUSPENDED");
         // Keep-alives renew the TTL, and the last one may be older than the last call.
         long leastMillis = wasDisconnected || wasSuspended ? loss.argument(2) : loss.argument(1) - loss.argument(2);

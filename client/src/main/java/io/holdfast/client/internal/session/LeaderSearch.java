@@ -280,6 +280,9 @@ final class LeaderSearch {
             attempts.end(
                     from.address(), channels.failure(status, from.progress().step()));
         }
+        if (former != null && former.route().address().equals(from.route().address())) {
+            closeFormer("The next connection may need its place"); // a node at a limit ends new connections
+        }
         if (lived) {
             backoff.reset();
         }

@@ -308,6 +308,9 @@ public final class SessionKeeper implements AutoCloseable {
                     "The session was refused. Nothing was sent. At each address: " + attempts.text() + "."));
         }
         search.leave("It refused the stream");
+        if (refused.getDetail().contains("limits.connections")) {
+            search.closeFormer("The next connection needs its place");
+        }
         search.seekLater();
     }
 

@@ -68,7 +68,7 @@ public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
         release(why);
     }
 
-    /** Stops the messages and events, but keeps the stream open until {@link #abandon}, or until the node ends it. */
+    /** Stops the messages and the end event, but keeps the stream open until either side ends it. */
     public final void mute() {
         over.set(true);
     }
