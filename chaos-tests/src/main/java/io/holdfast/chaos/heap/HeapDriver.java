@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * and apply their logs again with the same heap.
  */
 public final class HeapDriver implements Scenario.Driver {
-    /** Maximum time of a collection of garbage, and of a hash of the state. */
+    /** Maximum time of a hash of the state. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Maximum share of the heap in use after collections, so that there is space for the next burst. */
     private static final double MOST_HEAP = 0.85;
@@ -45,7 +45,6 @@ public final class HeapDriver implements Scenario.Driver {
     private final HeapLoad load;
     private final Optional<Pattern> sought;
     private final List<String> violations = new ArrayList<>();
-    private int collections;
 
     /**
      * Creates the load of one run.
@@ -65,12 +64,16 @@ public final class HeapDriver implements Scenario.Driver {
         ProcessCluster cluster = bed.cluster();
         try (Monitor monitor = new Monitor(cluster.config(), cluster.leader())) {
             Fleet fleet = new Fleet(cluster, bed.random(), bed.recorder());
-            long millis = load(bed, fleet, monitor, out);
+            GarbageCollections collections = new GarbageCollections(() -> collect(cluster));
+            long millis = load(bed, fleet, monitor, collections, out);
             judge(cluster, fleet, monitor);
             violations.forEach(text -> bed.recorder().note(RunKeys.BOUND, "bound", text));
             monitor.stop();
             fleet.close();
-            HeapReport report = new HeapReport(millis, fleet, monitor, collections);
+            if (sought.isEmpty()) {
+                collections.finish(OVERTIME).ifPresent(text -> bed.recorder().note(RunKeys.BOUND, "bound", text));
+            }
+            HeapReport report = new HeapReport(millis, fleet, monitor, collections.completed());
             report.printTables(out);
             List<String> figures = new ArrayList<>(report.figures());
             if (cluster.endedByThemselves().isEmpty() && sought.isEmpty()) {
@@ -84,7 +87,7 @@ public final class HeapDriver implements Scenario.Driver {
      * Runs the load and the faults until the time is over, a node has ended or the bug has shown; returns its time in
      * milliseconds.
      */
-    private long load(Testbed bed, Fleet fleet, Monitor monitor, PrintStream out) {
+    private long load(Testbed bed, Fleet fleet, Monitor monitor, GarbageCollections collections, PrintStream out) {
         ProcessCluster cluster = bed.cluster();
         Random random = bed.random();
         monitor.start();
@@ -104,7 +107,7 @@ public final class HeapDriver implements Scenario.Driver {
                     fleet.fault();
                 }
                 if (random.nextInt(6) == 0) {
-                    collect(cluster);
+                    collections.begin();
                 }
                 out.printf(
                         "%4d s: %d processes killed, %d frozen, longest time without an applied entry %d ms, heap after"
@@ -145,14 +148,13 @@ public final class HeapDriver implements Scenario.Driver {
     }
 
     private void collect(ProcessCluster cluster) {
+        Duration limit = duration.plus(OVERTIME.multipliedBy(2)); // the load, and the wait after it
         cluster.admin()
                 .member(cluster.leader())
-                .call(PATIENCE, stub -> stub.collectGarbage(CollectGarbageRequest.getDefaultInstance()));
-        collections++;
+                .call(limit, stub -> stub.collectGarbage(CollectGarbageRequest.getDefaultInstance()));
     }
 
     private void judge(ProcessCluster cluster, Fleet fleet, Monitor monitor) {
-
         violations.addAll(monitor.violations());
         violations.addAll(fleet.violations());
         if (cluster.endedByThemselves().isEmpty()) {
