@@ -23,16 +23,13 @@ public final class NodeNetwork implements AutoCloseable {
             // elsewhere.
             "cd /proc/sys/net/ipv4 && echo 1 >ip_forward && echo 0 >conf/all/rp_filter && echo 0 >conf/default/rp_filter";
 
-    /** Number of subnets. Processes that create networks at the same time should get different ones. */
-    private static final long SUBNETS = 100;
-
     private final String name = "hf" + ProcessHandle.current().pid();
     private final String router = name + "-r";
-    private final String subnet = "10.213." + (100 + ProcessHandle.current().pid() % SUBNETS) + ".";
+    private final String subnet = Subnets.free();
     private final int nodes;
     private final List<String> namespaces = new ArrayList<>();
 
-    private NodeNetwork(int nodes) {
+    private NodeNetwork(int nodes) throws IOException {
         this.nodes = nodes;
     }
 
