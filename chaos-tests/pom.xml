@@ -129,7 +129,7 @@
   </build>
 
   <profiles>
-    <!-- This dependency only orders the modules: two cores are too few for the clusters of both. -->
+    <!-- These dependencies only order the modules: two cores are too few for the clusters of two of them. -->
     <profile>
       <id>slow</id>
       <dependencies>
@@ -144,6 +144,28 @@
     </profile>
     <profile>
       <id>nightly</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.holdfast</groupId>
+          <artifactId>holdfast-contract-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.holdfast</groupId>
+          <artifactId>holdfast-spring-example</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <properties>
         <bounds.sizes>full</bounds.sizes>
         <!-- These tests limit the pauses of nodes, so no other cluster may run beside them. -->
