@@ -50,7 +50,7 @@ final class MixedGates implements Gates {
                             "Owner.java",
                             "task != null ? task.tag : Thread.currentThread().getId()",
                             "Thread.currentThread().getId()")),
-            gate("callbacks-fill-pool", inClient("ElasticThreads.java", "if (isOverdue && (", "if (false && (")));
+            gate("callbacks-fill-pool", inClient("ElasticThreads.java", "if (isOverdue && ", "if (false && ")));
 
     @Override
     public List<RedGate> gates() {

@@ -32,6 +32,7 @@ public final class ElasticThreads implements Executor {
     private final ThreadPoolExecutor pool;
     private final ScheduledExecutorService timer;
     private final AtomicLong submitted = new AtomicLong();
+    private final AtomicLong begun = new AtomicLong();
     private final AtomicLong finished = new AtomicLong();
     private final AtomicBoolean checking = new AtomicBoolean();
 
@@ -64,6 +65,7 @@ public final class ElasticThreads implements Executor {
     }
 
     private void run(Runnable task) {
+        begun.incrementAndGet();
         try {
             Owner.runAsNew(task);
         } finally {
@@ -92,8 +94,10 @@ public final class ElasticThreads implements Executor {
             return;
         }
         boolean isOverdue = pool.getQueue().size() > submitted.get() - submittedBefore;
+        // A free thread lacks only a processor. It counts as waiting until it has one, and a new one would not help.
+        boolean isNoneFree = begun.get() - finished.get() >= pool.getPoolSize();
         // A thread that spins or reads a socket is runnable, so only the lack of progress reveals it.
-        if (isOverdue && (finished.get() == finishedBefore || threads.runnable() < USUAL)) {
+        if (isOverdue && isNoneFree && (finished.get() == finishedBefore || threads.runnable() < USUAL)) {
             grow();
         }
         checkSoon();
