@@ -128,6 +128,10 @@ final class SessionLease {
         return !expired;
     }
 
+    synchronized boolean isExpired() {
+        return expired;
+    }
+
     synchronized boolean mayAnswer() {
         return !inGrace && !expired;
     }

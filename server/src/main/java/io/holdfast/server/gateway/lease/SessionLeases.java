@@ -6,11 +6,14 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.statemachine.rows.SessionRow;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Leases of the sessions on the leader. They are not replicated; a new leader gives each session its full time to live.
@@ -18,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Safe for any thread. All times are by {@link System#nanoTime}.
  */
 public final class SessionLeases {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLeases.class);
+
     private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
     private final long graceNanos;
 
@@ -157,7 +162,7 @@ public final class SessionLeases {
 
     /**
      * Returns the sessions that have expired, and marks them: their end must be proposed now. A session is returned
-     * again if its end is not committed in time.
+     * again until it has ended, but logged once.
      */
     public synchronized List<SessionId> markExpired(long now) {
         if (!mustScan && now - scannedAt <= quietNanos) {
@@ -167,12 +172,18 @@ public final class SessionLeases {
         scannedAt = now;
         quietNanos = Long.MAX_VALUE;
         List<SessionId> expired = new ArrayList<>();
+        List<SessionId> fresh = new ArrayList<>();
         leases.forEach((session, lease) -> {
+            boolean wasExpired = lease.isExpired();
             if (lease.markExpired(graceNanos, now)) {
-                expired.add(session);
+                (wasExpired ? expired : fresh).add(session);
             }
             quietNanos = Math.min(quietNanos, lease.nanosLeft(graceNanos, now));
         });
+        if (!fresh.isEmpty()) {
+            LOG.info("sessions expired count={} first={}", fresh.size(), Collections.min(fresh));
+        }
+        expired.addAll(fresh);
         expired.sort(null);
         return expired;
     }

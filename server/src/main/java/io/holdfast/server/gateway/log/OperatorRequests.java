@@ -19,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Appends the requests of operators, and the expiry of sessions, to the log. Each future completes when an entry has
@@ -28,8 +26,6 @@ import org.slf4j.LoggerFactory;
  * done or not. Safe for any thread.
  */
 public final class OperatorRequests {
-    private static final Logger LOG = LoggerFactory.getLogger(OperatorRequests.class);
-
     /** Sessions that one item of the log ends: an entry ends between two items, not within one. */
     private static final int SESSIONS_PER_ITEM = 500;
 
@@ -100,7 +96,6 @@ public final class OperatorRequests {
      * @param sessions at least one
      */
     public void expire(long term, List<SessionId> sessions) {
-        LOG.info("sessions expired count={} first={}", sessions.size(), sessions.get(0));
         List<SessionId> idle = new ArrayList<>();
         for (SessionId session : sessions) {
             if (batcher.hasRequests(session)) {

@@ -3,6 +3,10 @@ package io.holdfast.server.gateway.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.statemachine.log.SessionMode;
@@ -10,6 +14,7 @@ import io.holdfast.statemachine.rows.SessionRow;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Tests the leases. Times are in milliseconds after a start that is close to the overflow of nanoTime. */
 class SessionLeasesTest {
@@ -49,6 +54,29 @@ class SessionLeasesTest {
 
         assertThat(expiredAt(TTL + DRIFT)).isEmpty();
         assertThat(expiredAt(TTL + DRIFT + 1)).containsExactly(A);
+    }
+
+    @Test
+    void sessionWhoseEndTakesLong_isLoggedOnce() {
+        Logger logger = (Logger) LoggerFactory.getLogger(SessionLeases.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
+        try {
+            attach(A, 0);
+            attach(B, TTL);
+
+            assertThat(expiredAt(2 * TTL)).containsExactly(A);
+            assertThat(expiredAt(3 * TTL)).containsExactly(A, B);
+            assertThat(expiredAt(4 * TTL)).containsExactly(A, B);
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly("sessions expired count=1 first=" + A, "sessions expired count=1 first=" + B);
     }
 
     @Test
