@@ -126,7 +126,14 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
     @Override
     public void identify(IdentifyRequest request, StreamObserver<Identity> caller) {
-        caller.onNext(node.identity());
+        Identity identity;
+        try {
+            identity = node.identity();
+        } catch (IllegalStateException e) { // Ratis has closed the log, and the port closes later
+            caller.onError(Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
+            return;
+        }
+        caller.onNext(identity);
         caller.onCompleted();
     }
 
