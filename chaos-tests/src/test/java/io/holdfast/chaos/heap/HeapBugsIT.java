@@ -32,7 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 @Timeout(900)
 class HeapBugsIT {
-    private static final Duration LOAD = Duration.ofMinutes(2);
+    /** Shortest load. It continues until its clients have completed their work once, or the bug has shown. */
+    private static final Duration LOAD = Duration.ofMinutes(1);
+
     private static final String HEAP = "512m";
     /** Seed with which the clients of {@link #LARGE_LISTS} begin with a list of 990,000 elements. */
     private static final long SEED = 60;
