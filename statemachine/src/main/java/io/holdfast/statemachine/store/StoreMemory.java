@@ -51,7 +51,7 @@ public record StoreMemory(int percent, long encodedBytes) {
         return written(4L << 20);
     }
 
-    /** Returns the heap for new items of queues: by default about 29,000 items of 100 bytes. */
+    /** Returns the heap for new outcomes and items of queues: by default about 29,000 items of 100 bytes. */
     long itemBytes() {
         return written(8L << 20);
     }

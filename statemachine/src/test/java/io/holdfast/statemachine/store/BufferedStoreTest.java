@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import io.holdfast.protocol.v1.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,22 @@ class BufferedStoreTest extends StoreContract {
             write("%08x".formatted(i), null, false);
         }
         assertThat(below.get(bytes("01"))).as("written to the other store").isNull();
+    }
+
+    @Test
+    void outcomeInFlight_staysInTheBuffer_whileOtherRowsAreWritten() {
+        Key key = Tables.REPLIES.key(7, 1);
+        Rows rows = new Rows(buffer);
+        rows.insertUnread(Tables.REPLIES, key, Outcome.getDefaultInstance());
+        rows.commit();
+
+        for (int i = 0; i < StoreMemory.DEFAULT.bufferRows(); i++) {
+            write("%08x".formatted(i), "aa", false);
+        }
+
+        assertThat(below.get(bytes("00000000"))).isNotNull();
+        assertThat(below.get(key.bytes())).isNull();
+        assertThat(buffer.snapshot().get(key.bytes())).isNotNull();
     }
 
     @Test
