@@ -41,8 +41,8 @@ final class GarbageCollections {
     Optional<String> finish(Duration patience) {
         return Await.within(patience, failure::isDone)
                 ? failure.join()
-                : Optional.of("a collection of unreferenced objects still ran " + patience.toSeconds()
-                        + " s after the load");
+                : Optional.of(
+                        "a collection of unreferenced objects still ran " + patience.toSeconds() + " s after the load");
     }
 
     int completed() {

@@ -62,9 +62,8 @@ public final class Tables {
     /** Open and ending sessions: {@code session -> SessionRow}. */
     public static final Table<SessionRow> SESSIONS = table(2, "SESSIONS", SessionRow.parser());
     /** Outcomes that clients have not acknowledged: {@code session | sequence -> Outcome}. */
-    public static final Table<Outcome> REPLIES =
-            add(Table.of(3, "REPLIES", Outcome.parser(), ClusterVersions.FIRST)
-                    .with(KernelUsage.OUTCOME, RowWeight.mixed(), Buffering.FIFO));
+    public static final Table<Outcome> REPLIES = add(Table.of(3, "REPLIES", Outcome.parser(), ClusterVersions.FIRST)
+            .with(KernelUsage.OUTCOME, RowWeight.mixed(), Buffering.FIFO));
     /** Waiters by the command that waits: {@code session | sequence -> ParkedRow}. */
     public static final Table<ParkedRow> PARKED = table(4, "PARKED", ParkedRow.parser());
     /** Objects of which a session holds something: {@code session | object -> HoldingRow}. */

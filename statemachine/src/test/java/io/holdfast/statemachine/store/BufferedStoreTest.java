@@ -3,10 +3,10 @@ package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.v1.Outcome;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import io.holdfast.protocol.v1.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
