@@ -32,9 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 @Timeout(900)
 class HeapBugsIT {
-    /** Shortest load. It continues until its clients have completed their work once, or the bug has shown. */
-    private static final Duration LOAD = Duration.ofMinutes(1);
-
+    private static final Duration LOAD = Duration.ofMinutes(2);
     private static final String HEAP = "512m";
     /** Seed with which the clients of {@link #LARGE_LISTS} begin with a list of 990,000 elements. */
     private static final long SEED = 60;
