@@ -13,8 +13,8 @@ public enum Manner {
     GREEDY("greedy.0"),
     /** Uses the largest possible objects. */
     LARGE("large.sort"),
-    /** Owns as many waits or handles as a session may have, and requests more. */
-    OWNING("own.waits"),
+    /** Owns as many waits, and then handles, as a session may have, and requests more. */
+    OWNING("own.handles"),
     /** Holds as many locks as a session may, and asks for more. */
     LOCKING("own.locks"),
     /** Opens thousands of streams, and sends nothing. */
