@@ -352,11 +352,9 @@ public final class Kinds implements KindRegistry {
     }
 
     /** Describes a command that may create an object. It uses the object that the new one changes, if there is one. */
-    private Call<ApplyContext, CommandOutcome> creation(
+    private static Call<ApplyContext, CommandOutcome> creation(
             Parameters parameters, Function<ApplyContext, CommandOutcome> machine) {
-        Kind kind = kindOf(parameters);
-        long partner = kind == Kind.KIND_UNSPECIFIED ? 0 : of(kind).partnerOf(parameters);
-        return Call.of(0, partner, Right.RIGHT_WRITE, SMALL, machine);
+        return Call.of(0, KindContents.partnerId(parameters), Right.RIGHT_WRITE, SMALL, machine);
     }
 
     private static Call<ApplyContext, CommandOutcome> general(Function<ApplyContext, CommandOutcome> machine) {

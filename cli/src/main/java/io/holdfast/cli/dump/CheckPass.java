@@ -11,9 +11,9 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.NamesAnswer;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
-import io.holdfast.protocol.v1.QueueInspection;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.server.json.Fields;
+import io.holdfast.statemachine.KindContents;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import io.holdfast.statemachine.values.ValueRules;
@@ -107,7 +107,7 @@ final class CheckPass implements Pass {
                 quotas.create(object, ttlNanos);
                 created.add(object.label);
             }
-        } else if (!Load.hasPartner(object.parameters)) {
+        } else if (KindContents.partnerId(object.parameters) == 0) {
             checkParameters(object);
         }
     }
@@ -116,7 +116,7 @@ final class CheckPass implements Pass {
         if (!object.allowance().getCreate()) {
             throw object.lacks("create");
         }
-        Target partner = readOnly.get(Load.partner(object.parameters));
+        Target partner = readOnly.get(KindContents.partnerId(object.parameters));
         if (partner != null) {
             throw partner.lacks("write");
         }
@@ -157,8 +157,11 @@ final class CheckPass implements Pass {
             quotas.skip(container);
         }
         isShutDown = false;
-        if (!container.isNew() && container.parameters.hasQueue()) {
-            beginExistingQueue(container);
+        Optional<ContentAdapter> contents = container.contents(requests);
+        if (!container.isNew()
+                && contents.isPresent()
+                && contents.get().options().contains("shutdown")) {
+            checkShutdown(container);
         } else if (!isDeclared) {
             checkOpen(container, ttlNanos);
         }
@@ -167,20 +170,19 @@ final class CheckPass implements Pass {
                 && !container.allowance().getWrite()) {
             throw container.lacks("write");
         }
-        Optional<ContentAdapter> contents = container.contents(requests);
         contents.ifPresent(it -> quotas.begin(container, it, ttlNanos, existing == Load.Existing.MERGE));
         return contents;
     }
 
-    private void beginExistingQueue(Target container) {
+    /** Checks an existing container that can shut down. Only a deletion undoes that, or changes its partner. */
+    private void checkShutdown(Target container) {
         Inspection found = requests.inspect(container.label).get();
-        long deadLetter = found.getParameters().getQueue().getDeadLetter();
+        long partner = KindContents.partnerId(found.getParameters());
         if (existing == Load.Existing.REPLACE
-                && found.hasQueue()
+                && found.getParameters().getKindCase() == container.parameters.getKindCase()
                 && (isShutDown(found)
-                        || deadLetter != container.parameters.getQueue().getDeadLetter()
-                        || (deadLetter != 0
-                                && isShutDown(requests.inspect(deadLetter).get())))) {
+                        || partner != KindContents.partnerId(container.parameters)
+                        || (partner != 0 && isShutDown(requests.inspect(partner).get())))) {
             if (!container.allowance().getManage()) {
                 throw container.lacks("manage");
             }
@@ -195,8 +197,10 @@ final class CheckPass implements Pass {
         isShutDown = isShutDown(found);
     }
 
-    private static boolean isShutDown(Inspection queue) {
-        return queue.getQueue().getState() != QueueInspection.State.OPEN;
+    private boolean isShutDown(Inspection object) {
+        return Dump.contents(object, requests::ask)
+                .filter(ContentAdapter::isShutDown)
+                .isPresent();
     }
 
     @Override

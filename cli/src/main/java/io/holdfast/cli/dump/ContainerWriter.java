@@ -23,10 +23,6 @@ final class ContainerWriter {
     private final ContentAdapter contents;
     private final boolean mayExpire;
     private final boolean isFresh;
-
-    /** True for a bounded queue that has other items. Each item goes alone, into the room that consumers make. */
-    private final boolean keepsMaxsize;
-
     private final Batch<MapEntry> entries;
 
     /** The TTL or the delay that the lines of the batch share. */
@@ -44,7 +40,7 @@ final class ContainerWriter {
             Target container,
             ContentAdapter contents,
             boolean mayExpire,
-            boolean keepsMaxsize,
+            int batch,
             long line) {
         this.requests = requests;
         this.window = window;
@@ -52,8 +48,7 @@ final class ContainerWriter {
         this.contents = contents;
         this.mayExpire = mayExpire;
         this.isFresh = container.isFresh();
-        this.keepsMaxsize = keepsMaxsize;
-        this.entries = new Batch<>(keepsMaxsize ? 1 : contents.batch, Batch.BYTES);
+        this.entries = new Batch<>(batch, Batch.BYTES);
         this.lastLine = line;
     }
 
@@ -100,12 +95,7 @@ final class ContainerWriter {
 
     /** Sends entries, and returns the wait for them. If they replace too large values, it sends each half. */
     private Runnable update(List<MapEntry> batch, long ttlNanos) {
-        Runnable await = send(command -> {
-            contents.load(command, batch, ttlNanos, isFresh);
-            if (keepsMaxsize && command.getQueue().hasPut()) {
-                command.getQueueBuilder().getPutBuilder().clearBeyondMaxsize();
-            }
-        });
+        Runnable await = send(command -> contents.load(command, batch, ttlNanos, isFresh));
         return () -> {
             try {
                 await.run();

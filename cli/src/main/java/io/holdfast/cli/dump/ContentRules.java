@@ -9,8 +9,6 @@ import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.ValueParts;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Value;
-import io.holdfast.server.json.Fields;
-import io.holdfast.statemachine.cells.CellType;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import io.holdfast.statemachine.contents.ContentAdapter.Shape;
@@ -24,19 +22,9 @@ import io.holdfast.statemachine.values.ValueRules;
 record ContentRules(int valueBytes) {
     void check(Parameters parameters) {
         require(parameters.getKindCase() != Parameters.KindCase.KIND_NOT_SET, "the parameters name no kind");
-        String typecode =
-                parameters.getArray().getTypecode() + parameters.getValue().getTypecode();
-        if (parameters.hasArray() || (parameters.hasValue() && !typecode.equals("O"))) {
-            CellType type = CellType.of(typecode);
-            if (type == null) {
-                throw Fields.wrong(typecode, "a typecode");
-            }
-            boolean fits = parameters.hasArray()
-                    || type.fit(parameters.getValue().getInitial()).value() != null;
-            require(fits, "the value does not fit the typecode " + typecode);
-        } else if (parameters.hasValue()) {
-            value(parameters.getValue().getInitial(), valueBytes);
-        }
+        Target.unopened(parameters)
+                .flatMap(ContentAdapter::checkParameters)
+                .ifPresent(initial -> value(initial, valueBytes));
         if (parameters.hasAttachment()) {
             value(parameters.getAttachment(), Limits.ATTACHMENT_BYTES);
         }

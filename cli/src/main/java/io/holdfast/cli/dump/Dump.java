@@ -19,6 +19,7 @@ import io.holdfast.server.remote.CommandFailedException;
 import io.holdfast.statemachine.KindContents;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Source;
+import io.holdfast.statemachine.contents.Partner;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -187,14 +188,10 @@ public final class Dump {
     private Object heading(String sort, Inspection object) {
         Map<String, Object> line = new LinkedHashMap<>(Map.of(sort, label(object)));
         Parameters.Builder parameters = object.getParameters().toBuilder();
-        if (parameters.hasCondition()) {
-            line.put("lock", declare(parameters.getCondition().getLock(), Parameters.Builder::getRlockBuilder));
-            parameters.getConditionBuilder().clearLock();
-        }
-        if (parameters.getQueue().getDeadLetter() != 0) {
-            line.put(
-                    "dead_letter", declare(parameters.getQueue().getDeadLetter(), Parameters.Builder::getQueueBuilder));
-            parameters.getQueueBuilder().clearDeadLetter();
+        Partner partner = KindContents.partner(object.getParameters());
+        if (partner != null && partner.id() != 0) {
+            line.put(partner.field(), declare(partner.id(), partner.standIn()));
+            partner.setter().accept(parameters, 0);
         }
         if (parameters.hasAttachment()) {
             line.put("attachment", ValueWriter.exact(parameters.getAttachment(), this::refer));

@@ -8,7 +8,9 @@ import io.holdfast.protocol.text.TextInput;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.server.json.Fields;
 import io.holdfast.server.json.ValueReader;
+import io.holdfast.statemachine.KindContents;
 import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.contents.Partner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -209,6 +211,7 @@ final class DumpReader {
             } catch (InvalidProtocolBufferException e) {
                 throw new IllegalArgumentException("the parameters are wrong: " + e.getMessage(), e);
             }
+            Target.unopened(parameters.build()).ifPresent(adapter -> adapter.complete(parameters));
             lastJson = Objects.requireNonNull(json);
             lastParameters = parameters.build();
         }
@@ -216,17 +219,11 @@ final class DumpReader {
     }
 
     private Parameters parameters(Fields fields) {
-        Parameters.Builder parameters = parse(fields.take("parameters")).toBuilder();
-        if (parameters.hasCondition()) {
-            parameters.getConditionBuilder().setLock(id(fields.text("lock")));
-        }
-        if (parameters.hasQueue() && fields.has("dead_letter")) {
-            parameters.getQueueBuilder().setDeadLetter(id(fields.text("dead_letter")));
-        }
-        if (parameters.hasValue() && !parameters.getValue().hasInitial()) {
-            parameters
-                    .getValueBuilder()
-                    .setInitial(values.read("uw".contains(parameters.getValue().getTypecode()) ? "\0" : 0));
+        Parameters given = parse(fields.take("parameters"));
+        Parameters.Builder parameters = given.toBuilder();
+        Partner partner = KindContents.partner(given);
+        if (partner != null && (partner.isRequired() || fields.has(partner.field()))) {
+            partner.setter().accept(parameters, id(fields.text(partner.field())));
         }
         if (fields.has("attachment")) {
             parameters.setAttachment(values.read(fields.take("attachment")));

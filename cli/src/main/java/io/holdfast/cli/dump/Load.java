@@ -2,7 +2,6 @@
 package io.holdfast.cli.dump;
 
 import io.holdfast.client.HoldfastClient;
-import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.server.remote.CommandFailedException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,17 +59,6 @@ public final class Load {
             String state = write.hasWritten() ? "A part was loaded, and stays." : "Nothing was loaded.";
             throw new CommandFailedException(source + ", " + e.getMessage() + ". " + state, e);
         }
-    }
-
-    /** Returns whether the parameters contain the id of another object. */
-    static boolean hasPartner(Parameters parameters) {
-        return partner(parameters) != 0;
-    }
-
-    static long partner(Parameters parameters) {
-        return parameters.hasCondition()
-                ? parameters.getCondition().getLock()
-                : parameters.getQueue().getDeadLetter();
     }
 
     static IllegalArgumentException queueIsFull() {

@@ -7,6 +7,7 @@ import io.holdfast.protocol.v1.Allowance;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.QuotaRoom;
 import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.KindContents;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import io.holdfast.statemachine.contents.ContentAdapter.Shape;
@@ -76,7 +77,7 @@ final class QuotaCheck {
 
     /** Leaves out the anonymous objects that these parameters are the first to store. */
     void exempt(Parameters parameters) {
-        unstored.remove(Load.partner(parameters));
+        unstored.remove(KindContents.partnerId(parameters));
         exempt(parameters.getAttachment());
     }
 
@@ -90,7 +91,7 @@ final class QuotaCheck {
     void begin(Target container, ContentAdapter contents, long ttlNanos, boolean merges) {
         List<Growth> quotas = quotas(container);
         // Consumers may take the old and the new items during the load.
-        boolean mayDrain = merges && !container.isNew() && container.parameters.hasQueue();
+        boolean mayDrain = merges && !container.isNew() && contents.isConsumed();
         current = lasts(ttlNanos) && !mayDrain ? quotas : List.of();
         clears = !merges && contents.shape != Shape.SINGLE && contents.shape != Shape.CELLS;
         grow(current, contents.emptyUsage(), 0, container.line);

@@ -2,11 +2,14 @@
 package io.holdfast.cli.dump;
 
 import io.holdfast.protocol.v1.Allowance;
+import io.holdfast.protocol.v1.Answer;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Kind;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Query;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,9 +63,24 @@ final class Target {
 
     /** Returns a new adapter; empty if the object is no container. */
     Optional<ContentAdapter> contents(RawSession requests) {
-        Inspection.Builder object = Inspection.newBuilder().setObject(id()).setParameters(parameters);
+        return contents(id(), parameters, requests::ask);
+    }
+
+    /** Returns an adapter that knows only the parameters; empty if they describe no container. */
+    static Optional<ContentAdapter> unopened(Parameters parameters) {
+        return contents(0, parameters, query -> {
+            throw new IllegalStateException("the object is not open");
+        });
+    }
+
+    private static Optional<ContentAdapter> contents(
+            long id, Parameters parameters, Function<Query.Builder, Answer> ask) {
+        if (parameters.getKindCase() == Parameters.KindCase.KIND_NOT_SET) {
+            return Optional.empty();
+        }
+        Inspection.Builder object = Inspection.newBuilder().setObject(id).setParameters(parameters);
         object.setKind(Kind.valueOf("KIND_" + parameters.getKindCase()));
-        return Dump.contents(object.build(), requests::ask);
+        return Dump.contents(object.build(), ask);
     }
 
     long id() {

@@ -9,8 +9,8 @@ import io.holdfast.protocol.v1.ExpireObject;
 import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.Opened;
 import io.holdfast.protocol.v1.Parameters;
-import io.holdfast.protocol.v1.QueueInspection;
 import io.holdfast.protocol.v1.Reply;
+import io.holdfast.statemachine.KindContents;
 import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import java.util.LinkedHashMap;
@@ -67,7 +67,7 @@ final class WritePass implements Pass {
         Supplier<Reply> reply = requests.send(command.build());
         hasWritten = true;
         Parameters.KindCase kind = parameters.getKindCase();
-        boolean mayDiffer = command.hasOpen() && Load.hasPartner(parameters);
+        boolean mayDiffer = command.hasOpen() && KindContents.partnerId(parameters) != 0;
         return () -> {
             try {
                 Opened opened = awaitCreation(reply, command).getOpened();
@@ -124,21 +124,16 @@ final class WritePass implements Pass {
         Optional<ContentAdapter> contents = container.contents(requests);
         if (contents.isPresent()) {
             boolean mayExpire = hasTtl && container.isNew();
-            boolean keepsMaxsize = !replaces && isBoundedQueueInUse(container);
-            writer = new ContainerWriter(requests, window, container, contents.get(), mayExpire, keepsMaxsize, line);
+            ContentAdapter adapter = contents.get();
+            int batch = replaces || container.isNew()
+                    ? adapter.batch
+                    : adapter.beginMerge(() -> requests.inspect(container.label).get());
+            writer = new ContainerWriter(requests, window, container, adapter, mayExpire, batch, line);
             if (replaces) {
                 writer.clear();
             }
         }
         return contents;
-    }
-
-    private boolean isBoundedQueueInUse(Target container) {
-        if (container.isNew() || container.parameters.getQueue().getMaxsize() <= 0) {
-            return false;
-        }
-        QueueInspection queue = requests.inspect(container.label).get().getQueue();
-        return queue.getSize() + queue.getDelayed() > 0;
     }
 
     @Override

@@ -407,6 +407,11 @@ class DumpAndLoadTest {
             {"object":"bad","parameters":{"dict":{}}} | line 3: 'bad' exists
             {"object":"","parameters":{"dict":{}}}    | is not a name
             {"object":"x","parameters":{"array":{}}}  | is not a typecode
+            {"object":"x","parameters":{"value":{"typecode":"z"}}} | line 3: 'z' is not a typecode
+            {"object":"x","parameters":{"value":{"typecode":"b","initial":{"integer":"300"}}}} | does not fit
+            {"object":"x","parameters":{"value":{"typecode":"O","initial":{}}}} | line 3: a value
+            {"declare":"x","parameters":{"condition":{}}} | the field 'lock' is missing
+            {"object":"x","parameters":{}}     | the parameters name no kind
             {"key":1,"value":{"$date":1}}      | is not a type
             """)
     void damagedFile_changesNothing(String line, String cause) throws IOException {

@@ -16,6 +16,7 @@ import io.holdfast.statemachine.core.Conditions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -63,6 +64,13 @@ public final class ArrayContents extends ContentAdapter {
                 out.accept(new Entry(Conditions.of(first + from), line.build(), 0));
             }
         }
+    }
+
+    @Override
+    public Optional<Value> checkParameters() {
+        String typecode = array.getTypecode();
+        require(CellType.of(typecode) != null, CellType.unknown(typecode).getDetail());
+        return Optional.empty();
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -139,8 +140,31 @@ public abstract class ContentAdapter {
         return List.of();
     }
 
+    /** Returns whether the object accepts no further entries. */
+    public boolean isShutDown() {
+        return false;
+    }
+
+    /** Returns whether readers remove entries, so that the usage may fall during a load. */
+    public boolean isConsumed() {
+        return false;
+    }
+
+    /** Adds the parameters that a creation needs, but a dump omits. */
+    public void complete(Parameters.Builder parameters) {}
+
+    /** Refuses parameters that break a rule of the kind. Returns a value in them that must fit the general limits. */
+    public Optional<Value> checkParameters() {
+        return Optional.empty();
+    }
+
     /** Refuses an entry of a dump that breaks a rule of the kind. */
     public void check(Entry entry) {}
+
+    /** Prepares a load that keeps the present entries, and returns the maximum number of entries in a command. */
+    public int beginMerge(Supplier<Inspection> present) {
+        return batch;
+    }
 
     /** Builds the command for the next entries of a dump. It stays empty if a new object has them already. */
     public void load(Command.Builder command, List<MapEntry> entries, long nanos, boolean isNew) {

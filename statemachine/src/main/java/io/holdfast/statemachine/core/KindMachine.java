@@ -55,11 +55,6 @@ public interface KindMachine {
         return false;
     }
 
-    /** Returns the object that a new object with these parameters changes, so that its creator needs rights; or 0. */
-    default long partnerOf(Parameters parameters) {
-        return 0;
-    }
-
     /** Adds the parameters that differ from their defaults to a text for people. */
     default void describe(Parameters parameters, ParameterText text) {}
 

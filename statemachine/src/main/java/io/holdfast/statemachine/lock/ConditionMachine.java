@@ -268,11 +268,6 @@ public final class ConditionMachine extends TypedMachine<ConditionRow, Condition
     }
 
     @Override
-    public long partnerOf(Parameters parameters) {
-        return parameters.getCondition().getLock();
-    }
-
-    @Override
     public void describe(Parameters parameters, ParameterText text) {
         text.add("lock", parameters.getCondition().getLock());
     }

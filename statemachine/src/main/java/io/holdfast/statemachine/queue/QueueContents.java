@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ContentEntry;
+import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.MapEntry;
 import io.holdfast.protocol.v1.QueueAnswer;
 import io.holdfast.protocol.v1.QueueInspection;
@@ -21,10 +22,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The items of a queue, by their ids. */
 public final class QueueContents extends ContentAdapter {
+    private final long maxsize = source.object().getParameters().getQueue().getMaxsize();
     private long loaded;
+
+    /** True for a bounded queue that has other items. Each item goes alone, into the room that consumers make. */
+    private boolean keepsMaxsize;
 
     public QueueContents(Source source) {
         super(source, Shape.SEQUENCE, Limits.BULK_VALUES);
@@ -62,6 +68,16 @@ public final class QueueContents extends ContentAdapter {
     }
 
     @Override
+    public boolean isShutDown() {
+        return source.object().getQueue().getState() != QueueInspection.State.OPEN;
+    }
+
+    @Override
+    public boolean isConsumed() {
+        return true;
+    }
+
+    @Override
     public void dump(Consumer<Entry> out) {
         QueueInspection queue = source.object().getQueue();
         var page = QueuePage.newBuilder().setLimit(PAGE).setWithheld(ByteString.EMPTY);
@@ -78,9 +94,18 @@ public final class QueueContents extends ContentAdapter {
             more = !page.setWithheld(items.getNext()).getWithheld().isEmpty();
         }
         forEach(out);
-        if (queue.getState() != QueueInspection.State.OPEN) {
+        if (isShutDown()) {
             out.accept(SHUTDOWN);
         }
+    }
+
+    @Override
+    public int beginMerge(Supplier<Inspection> present) {
+        if (maxsize > 0) {
+            QueueInspection queue = present.get().getQueue();
+            keepsMaxsize = queue.getSize() + queue.getDelayed() > 0;
+        }
+        return keepsMaxsize ? 1 : batch;
     }
 
     @Override
@@ -90,9 +115,8 @@ public final class QueueContents extends ContentAdapter {
             return;
         }
         loaded += entries.size();
-        long maxsize = source.object().getParameters().getQueue().getMaxsize();
         var put = command.getQueueBuilder().setObject(id).getPutBuilder();
-        put.setDelayNanos(nanos).setTimeoutNanos(0).setBeyondMaxsize(maxsize > 0 && loaded > maxsize);
+        put.setDelayNanos(nanos).setTimeoutNanos(0).setBeyondMaxsize(!keepsMaxsize && maxsize > 0 && loaded > maxsize);
         entries.forEach(entry -> put.addValues(entry.getValue()));
     }
 

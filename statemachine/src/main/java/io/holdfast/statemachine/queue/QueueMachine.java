@@ -209,11 +209,6 @@ public final class QueueMachine extends TypedMachine<QueueRow, QueueCommand> {
     }
 
     @Override
-    public long partnerOf(Parameters parameters) {
-        return parameters.getQueue().getDeadLetter();
-    }
-
-    @Override
     public void describe(Parameters parameters, ParameterText text) {
         QueueParameters queue = parameters.getQueue();
         text.add("maxsize", queue.getMaxsize());

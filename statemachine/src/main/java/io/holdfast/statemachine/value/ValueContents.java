@@ -8,10 +8,14 @@ import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.cells.CellType;
 import io.holdfast.statemachine.contents.ContentAdapter;
+import io.holdfast.statemachine.core.Conditions;
 import java.util.List;
+import java.util.Optional;
 
 /** The content of a Value. */
 public final class ValueContents extends ContentAdapter {
+    private final String typecode = source.object().getParameters().getValue().getTypecode();
+
     public ValueContents(Source source) {
         super(source, Shape.SINGLE, 1);
     }
@@ -33,7 +37,7 @@ public final class ValueContents extends ContentAdapter {
 
     @Override
     public long usage(Entry entry) {
-        return source.object().getParameters().getValue().getTypecode().equals("O") ? super.usage(entry) : 0;
+        return typecode.equals("O") ? super.usage(entry) : 0;
     }
 
     @Override
@@ -44,8 +48,26 @@ public final class ValueContents extends ContentAdapter {
     }
 
     @Override
+    public void complete(Parameters.Builder parameters) {
+        if (!parameters.getValue().hasInitial()) {
+            parameters.getValueBuilder().setInitial("uw".contains(typecode) ? text("\0") : Conditions.of(0));
+        }
+    }
+
+    @Override
+    public Optional<Value> checkParameters() {
+        Value initial = source.object().getParameters().getValue().getInitial();
+        if (typecode.equals("O")) {
+            return Optional.of(initial);
+        }
+        require(CellType.of(typecode) != null, CellType.unknown(typecode).getDetail());
+        check(new Entry(Conditions.of(0), initial, 0));
+        return Optional.empty();
+    }
+
+    @Override
     public void check(Entry entry) {
-        CellType type = CellType.of(source.object().getParameters().getValue().getTypecode());
+        CellType type = CellType.of(typecode);
         require(type == null || type.fit(entry.value()).value() != null, "the value does not fit the typecode " + type);
     }
 }
