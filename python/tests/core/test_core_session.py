@@ -98,6 +98,41 @@ def test_lost_session_fails_its_calls_and_the_link_opens_another(link, name):
     assert try_acquire(link, lock)
 
 
+@contextlib.contextmanager
+def expired_unnoticed(link):
+    """Ends the lease while the session thread is busy, so that the caller sees the loss first."""
+    busy, seen = threading.Event(), threading.Event()
+    link.keeper.renewals[busy] = lambda session: (busy.set(), seen.wait(30))
+    link.keeper.observe()
+    assert busy.wait(30)
+    link.session.ttl = 0
+    try:
+        assert link.state is SessionState.LOST
+        yield
+    finally:
+        del link.keeper.renewals[busy]
+        seen.set()
+
+
+def test_call_after_the_state_was_lost_uses_the_next_session(link, name):
+    lock = opened(link, name, lock={})
+    for _ in range(2):
+        lost = link.session
+        with expired_unnoticed(link):
+            call = link.submit(acquire(lock), waits=True)
+        assert call.result().lock.acquired.token
+        assert call.session is link.session is not lost
+
+
+def test_close_fails_the_calls_that_wait_for_the_next_session(link, name):
+    lock = opened(link, name, lock={})
+    with expired_unnoticed(link):
+        call = link.submit(acquire(lock), waits=True)
+        link.close()
+    with pytest.raises(errors.ClientClosedError):
+        call.result()
+
+
 def test_cancelled_wait_takes_nothing(link, name):
     queue = opened(link, name, queue={})
     wait = link.submit(take(queue), waits=True)

@@ -37,7 +37,8 @@ class Keeper:
     def __init__(self, settings: Settings, parent: Keeper | None = None) -> None:
         self.process = os.getpid()
         self._shield = Shield()
-        self.session = Session(self._wake, self._shield.spent)
+        self.session = self.successor = Session(self._wake, self._shield.spent)
+        """`successor` takes the calls of a thread that sees the loss of `session` before the session thread."""
         self.welcome: pb.Welcome = parent.welcome if parent else None
         self.cluster: str = parent.cluster if parent else settings.cluster
         self.search: Search = Search(settings.endpoints, parent.search.leader if parent else None)
@@ -110,13 +111,16 @@ class Keeper:
         self._leave("the client is closed")
         self._keep_open(None)
         self._ledger.end(CLOSED)
+        self.successor.end(CLOSED)
         self._bell = None
         self._report(SessionState.CLOSED)
         threading.current_thread().name = "holdfast-end"
 
     def _own(self, session: Session) -> None:
-        session.thread, session.native_thread = threading.get_ident(), threading.get_native_id()
-        self.session = session
+        successor = Session(self._wake, self._shield.spent)
+        for each in session, successor:
+            each.thread, each.native_thread = threading.get_ident(), threading.get_native_id()
+        self.session, self.successor = session, successor
 
     def _turn(self) -> None:
         if self._real - self._tended_at > _RENEW_SECONDS:
@@ -387,7 +391,7 @@ class Keeper:
         if lost.id:
             received = ledger.unconfirmed()[-_MAX_LOST_RECEIVED:]
             self._lost = {"lost_session": self.welcome.session, "lost_received": received}
-        self._own(Session(self._wake, self._shield.spent))
+        self._own(self.successor)
         self._ledger = Ledger(self.session, self._settings.max_queued)
         text = (
             f"Session {lost.id} was lost: {why}. The call may or may not have taken effect. New calls use a new "

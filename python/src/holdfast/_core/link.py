@@ -43,7 +43,9 @@ class Link:
     def session(self) -> Session:
         """The session for new calls. It may not be open yet."""
         self._notice_fork()
-        return self.keeper.session
+        keeper = self.keeper
+        successor, session = keeper.successor, keeper.session  # in this order, because `_own` may replace both
+        return successor if session.expired and not keeper.close_by else session
 
     def _notice_fork(self) -> None:
         if self.keeper.process != os.getpid():  # C code has forked, or a hook of the program runs before ours
@@ -140,6 +142,7 @@ def _in_child() -> None:
         if (parent := link.keeper).process == os.getpid():
             continue
         parent.session.leave_to_parent()
+        parent.successor.leave_to_parent()
         link._begin_process(parent)
         if parent.close_by:
             link.close()

@@ -53,16 +53,17 @@ class Session:
         """`Loan.run` of the last connection."""
         self._wake, self._process = wake, os.getpid()
         self._valid_from = 0.0
-        self._expired = False
+        self.expired = False
+        """True once `state` has reported the end of the lease."""
 
     @property
     def state(self) -> SessionState:
         """The state of the lease now. For a session that was open, LOST is final."""
-        if not self.id or self._expired or self.failure:
+        if not self.id or self.expired or self.failure:
             return SessionState.LOST
         age = time.monotonic() - self._valid_from
         if age >= self.ttl:
-            self._expired = True
+            self.expired = True
             return SessionState.LOST
         return SessionState.CONNECTED if age < self.grace else SessionState.SUSPENDED
 

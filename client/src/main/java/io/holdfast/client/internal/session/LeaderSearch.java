@@ -94,7 +94,7 @@ final class LeaderSearch {
         }
         attemptAt = now();
         Route route = candidates.next(now());
-        Session session = keeper.session();
+        Session session = keeper.current();
         welcomed = false;
         Connection attempt;
         try {
@@ -144,7 +144,7 @@ final class LeaderSearch {
 
     /** Checks whether another node has replaced the leader, and moves there if so. */
     void checkSuccessor() {
-        successor.begin(hello(keeper.session()), routes(), now());
+        successor.begin(hello(keeper.current()), routes(), now());
     }
 
     /** Ends that check, because the leader has answered. */

@@ -157,6 +157,11 @@ final class Lease {
         return lateAnswers;
     }
 
+    /** Returns whether {@link #state} has reported the loss. It does not read the clock. */
+    boolean isKnownLost() {
+        return lost;
+    }
+
     void lose() {
         lost = true;
     }

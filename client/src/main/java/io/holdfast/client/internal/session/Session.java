@@ -33,7 +33,7 @@ public final class Session {
     private final LongSupplier nanoTime;
     private final int maxQueued;
     private final Observers observers;
-    private final @Nullable SessionKey lost;
+    private final AtomicReference<SessionLimits> limits;
     private final AtomicReference<@Nullable BiConsumer<Command, Reply>> replyObserver;
     private final Outbox outbox = new Outbox();
     private final InFlight inFlight = new InFlight();
@@ -41,7 +41,7 @@ public final class Session {
     private final StreamCuts cuts = new StreamCuts(inFlight);
     private final Sender sender = new Sender(this, outbox, inFlight, received);
     private volatile List<Long> lostReceived = List.of();
-    private volatile SessionLimits limits = SessionLimits.UNKNOWN;
+    private volatile @Nullable SessionKey lost;
     private volatile @Nullable SessionKey key;
     private volatile @Nullable Lease lease;
     private volatile @Nullable Supplier<RuntimeException> refusal;
@@ -49,30 +49,33 @@ public final class Session {
 
     /** Creates the first session of a client. */
     Session(LongSupplier nanoTime, int maxQueued, Observers observers) {
-        this(nanoTime, maxQueued, observers, null, new AtomicReference<>());
+        this(nanoTime, maxQueued, observers, new AtomicReference<>(SessionLimits.UNKNOWN), new AtomicReference<>());
     }
 
     private Session(
             LongSupplier nanoTime,
             int maxQueued,
             Observers observers,
-            @Nullable SessionKey lost,
+            AtomicReference<SessionLimits> limits,
             AtomicReference<@Nullable BiConsumer<Command, Reply>> replyObserver) {
         this.replyObserver = replyObserver;
         this.observers = observers;
         this.nanoTime = nanoTime;
         this.maxQueued = maxQueued;
-        this.lost = lost;
+        this.limits = limits;
     }
 
-    /** Returns the session that replaces this lost one. It has the same limits until it is open. */
-    Session next() {
+    /** Creates a later session of the same client. All of them have the limits of the last {@code Welcome}. */
+    Session later() {
+        return new Session(nanoTime, maxQueued, observers, limits, replyObserver);
+    }
+
+    /** Tells the session that replaces this lost one what its {@code Hello} must report. */
+    void handOver(Session next) {
         SessionKey current = key;
-        Session next = new Session(nanoTime, maxQueued, observers, current == null ? lost : current, replyObserver);
-        next.limits = limits;
+        next.lost = current == null ? lost : current;
         List<Long> all = current == null ? lostReceived : sealReceived();
         next.lostReceived = all.subList(Math.max(0, all.size() - Limits.LOST_RECEIVED), all.size());
-        return next;
     }
 
     /** Returns the current state. A session that is not open yet is {@link SessionState#LOST}. */
@@ -94,7 +97,7 @@ public final class Session {
     }
 
     public SessionLimits limits() {
-        return limits;
+        return limits.get();
     }
 
     @Nullable
@@ -128,7 +131,7 @@ public final class Session {
 
     /** Handles the {@code Welcome} of a connection. The first one opens the session. */
     void welcomed(Welcome welcome, long helloAt) {
-        limits = SessionLimits.of(welcome);
+        limits.set(SessionLimits.of(welcome));
         long ttl = TimeUnit.MILLISECONDS.toNanos(welcome.getTtlMillis());
         long grace = TimeUnit.MILLISECONDS.toNanos(welcome.getGraceMillis());
         Lease current = lease;

@@ -49,6 +49,7 @@ public final class SessionKeeper implements AutoCloseable {
     private final HomeCluster cluster = new HomeCluster();
     private final Set<Long> keptTags = ConcurrentHashMap.newKeySet();
     private volatile Session session;
+    private volatile Session successor;
     private volatile boolean closing;
     private volatile boolean restsWithEntries;
     private volatile ClusterRoutes routes;
@@ -64,6 +65,7 @@ public final class SessionKeeper implements AutoCloseable {
         this.hasFixedToken = channels.hasFixedToken();
         this.thread = new SessionThread("holdfast-session-" + options.clientName(), this::failConnect);
         this.session = new Session(options.nanoTime(), options.maxQueued(), options.observers());
+        this.successor = session.later();
         Connection.Events events = new SessionEvents(this, thread, channels);
         this.attempts = new ConnectAttempts(options.addresses(), options.nanoTime());
         this.search = new LeaderSearch(this, options, channels, events, attempts);
@@ -111,8 +113,16 @@ public final class SessionKeeper implements AutoCloseable {
                 "The client failed while it connected: " + cause + ". Nothing was sent.", cause));
     }
 
-    /** Returns the session for new calls. */
+    /** Returns the session for new calls. A caller may see a loss before the session thread replaces the session. */
     public Session session() {
+        Session next = successor; // first, so that it is never two sessions ahead of a lost one
+        Session current = session;
+        Lease lease = current.lease();
+        return lease != null && lease.isKnownLost() && !closing ? next : current;
+    }
+
+    /** Returns the session that the session thread maintains, even if its lease has expired. */
+    Session current() {
         return session;
     }
 
@@ -210,6 +220,7 @@ public final class SessionKeeper implements AutoCloseable {
         search.leave("The client is closed");
         search.closeFormer("The client is closed");
         session.end(SessionKeeper::closedException);
+        successor.end(SessionKeeper::closedException);
         ended.complete(null);
         thread.shutdown();
     }
@@ -367,7 +378,10 @@ public final class SessionKeeper implements AutoCloseable {
     /** Replaces the session by a new one. Only the session thread does this. */
     void lose(String why) {
         Session lost = session;
-        session = lost.next();
+        Session afterNext = lost.later();
+        lost.handOver(successor);
+        session = successor;
+        successor = afterNext;
         lost.lose(why);
         LOG.warn("session lost session={} reason={}", lost.id(), why);
         notifier.report(SessionState.LOST);

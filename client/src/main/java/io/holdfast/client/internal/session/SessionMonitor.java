@@ -66,7 +66,7 @@ final class SessionMonitor {
 
     /** Keeps a rest from counting as a silence of the node, or as a suspension of this process. */
     private void skipRest() {
-        Lease lease = keeper.session().lease();
+        Lease lease = keeper.current().lease();
         if (lease != null) {
             long end = Math.min(now(), lease.restEnd());
             resumedAt = Math.max(resumedAt, end);
@@ -76,7 +76,7 @@ final class SessionMonitor {
 
     /** Returns the remaining time of the session's rest; not positive if it has none. */
     private long restNanos() {
-        Lease lease = keeper.session().lease();
+        Lease lease = keeper.current().lease();
         return lease == null ? 0 : lease.restEnd() - now();
     }
 
@@ -135,7 +135,7 @@ final class SessionMonitor {
         }
         lastCheck = now;
         search.tick(now);
-        Session session = keeper.session();
+        Session session = keeper.current();
         Lease lease = session.lease();
         if (lease == null) {
             long timeout = Timeouts.nanos(keeper.options().connectTimeout());

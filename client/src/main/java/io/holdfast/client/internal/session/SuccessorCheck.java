@@ -61,7 +61,7 @@ final class SuccessorCheck {
             attempt = Connection.open(
                     route,
                     channels,
-                    keeper.session(),
+                    keeper.current(),
                     resume,
                     answers,
                     keeper.options().nanoTime());
