@@ -277,7 +277,7 @@ class ObjectExamplesTest {
 
         ArrayView<long[]> longs = hits.asLongs();
         longs.write(0, new long[] {5, 6, 7}); // all or none
-        long[] day = longs.read(); // as of one instant
+        long[] day = longs.read(); // a consistent snapshot
 
         List<Long> evenHours = hits.slice(null, null, 2); // as Python's hits[::2]
         // end
