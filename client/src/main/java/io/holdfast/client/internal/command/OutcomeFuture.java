@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * is completed with the grant.
  */
 final class OutcomeFuture<T extends @Nullable Object> extends CallFuture<T> {
-    private final Runnable giveUp;
     private final AtomicReference<@Nullable Runnable> wish = new AtomicReference<>();
+
+    /** Dropped with the decision, because it refers to the request and its reply, a second copy of each item. */
+    private volatile Runnable giveUp;
 
     /**
      * Creates the future of a wait.
@@ -29,6 +31,7 @@ final class OutcomeFuture<T extends @Nullable Object> extends CallFuture<T> {
 
     /** Completes the future with the decision of the cluster. */
     void decided(Supplier<T> outcome) {
+        giveUp = () -> {};
         try {
             super.complete(outcome.get());
         } catch (CancellationException e) {
