@@ -22,7 +22,6 @@ final class ConnectAttempts {
     private final Map<String, Attempts> byAddress = new LinkedHashMap<>();
 
     private final List<String> given;
-    private String leader = "";
 
     /** The attempts at one address. */
     private static final class Attempts {
@@ -32,6 +31,7 @@ final class ConnectAttempts {
         private @Nullable ConnectProgress underWay;
         private String seen = "";
         private String cluster = "";
+        private String leader = "";
     }
 
     /**
@@ -50,7 +50,6 @@ final class ConnectAttempts {
     final synchronized void reset() {
         byAddress.clear();
         given.forEach(address -> byAddress.put(address, new Attempts()));
-        leader = "";
     }
 
     /** Records the beginning of an attempt. */
@@ -68,15 +67,16 @@ final class ConnectAttempts {
      * @return whether the result differs from that of the previous attempt
      */
     boolean end(String address, String seen) {
-        return end(address, seen, "");
+        return end(address, seen, "", "");
     }
 
     /**
      * Records the end of an attempt like {@link #end(String, String)}, for a node that has answered.
      *
      * @param cluster the id of the node's cluster; empty if it has none
+     * @param leader the address of the leader that the node has named; empty for none
      */
-    synchronized boolean end(String address, String seen, String cluster) {
+    synchronized boolean end(String address, String seen, String cluster, String leader) {
         Attempts attempts = byAddress.get(address);
         if (attempts == null || attempts.underWay == null) {
             return true; // the end of a connection that was successful
@@ -86,6 +86,7 @@ final class ConnectAttempts {
         boolean changed = !attempts.seen.equals(seen);
         attempts.seen = seen;
         attempts.cluster = cluster;
+        attempts.leader = leader;
         return changed;
     }
 
@@ -124,13 +125,6 @@ final class ConnectAttempts {
                 : progress.step().unanswered();
     }
 
-    /** Records the leader's address that a node has reported; empty if the node knows none. */
-    synchronized void named(String address) {
-        if (!address.isEmpty()) {
-            leader = address;
-        }
-    }
-
     /** Returns whether an attempt at each of the addresses has ended. */
     synchronized boolean haveEndedAt(List<String> addresses) {
         return addresses.stream().allMatch(address -> {
@@ -154,7 +148,8 @@ final class ConnectAttempts {
 
     private String name(String address) {
         String source = given.contains(address) ? "" : " (an address that the cluster has named)";
-        return address + source + (address.equals(leader) ? " (the leader, as another node says)" : "");
+        boolean isNamed = byAddress.values().stream().anyMatch(other -> other.leader.equals(address));
+        return address + source + (isNamed ? " (the leader, as another node says)" : "");
     }
 
     private static String text(Attempts attempts, long now) {

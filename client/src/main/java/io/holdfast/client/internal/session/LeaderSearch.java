@@ -218,8 +218,8 @@ final class LeaderSearch {
             return;
         }
         candidates.learn(notLeader.getMembersList());
-        attempts.end(from.address(), "the node " + leaderText(notLeader), notLeader.getCluster());
-        attempts.named(notLeader.getLeaderAddress());
+        String seen = "the node " + leaderText(notLeader);
+        attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
         leave("It does not lead");
         if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
             from.progress().passOver();
@@ -232,7 +232,7 @@ final class LeaderSearch {
      * cluster uses the addresses of a majority of the members, the client's cluster cannot elect a leader any more.
      */
     private void otherCluster(Connection from, String other) {
-        if (attempts.end(from.address(), "a node of another cluster answers, " + other, other)) {
+        if (attempts.end(from.address(), "a node of another cluster answers, " + other, other, "")) {
             LOG.warn(
                     "node belongs to another cluster address={} node-cluster={} client-cluster={}",
                     from.address(),

@@ -56,8 +56,7 @@ class NoLeaderTest {
         assertThat(failure).isNotNull();
         String message = String.valueOf(failure.getMessage());
         String[] addresses = cluster.connectString().split(",", -1);
-        // A node may have named the leader just before it stopped.
-        assertThat(message.replace(" (the leader, as another node says)", ""))
+        assertThat(message)
                 .contains(addresses[0] + ": connection refused")
                 .contains(addresses[1] + ": connection refused")
                 .containsPattern(addresses[2] + ": the node (does not lead, and knows no leader|did not answer Hello)");
