@@ -78,6 +78,9 @@ final class ConnectAttempts {
      */
     synchronized boolean end(String address, String seen, String cluster, String leader) {
         Attempts attempts = byAddress.get(address);
+        if (attempts != null) {
+            attempts.leader = leader;
+        }
         if (attempts == null || attempts.underWay == null) {
             return true; // the end of a connection that was successful
         }
@@ -86,7 +89,6 @@ final class ConnectAttempts {
         boolean changed = !attempts.seen.equals(seen);
         attempts.seen = seen;
         attempts.cluster = cluster;
-        attempts.leader = leader;
         return changed;
     }
 

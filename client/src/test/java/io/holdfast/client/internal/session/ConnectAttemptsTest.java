@@ -25,4 +25,11 @@ class ConnectAttemptsTest {
         attempts.end("a:1", "connection refused");
         assertThat(attempts.text()).doesNotContain("the leader");
     }
+
+    @Test
+    void text_namesTheSuccessor_thatALeaderReportsOverItsConnection() {
+        attempts.end("a:1", "answered", "cluster", "b:1");
+
+        assertThat(attempts.text()).contains("b:1 (the leader, as another node says)");
+    }
 }
