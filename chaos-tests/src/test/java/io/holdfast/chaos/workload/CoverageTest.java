@@ -108,15 +108,17 @@ class CoverageTest {
     @Test
     void featureThatIsNotSent_orNotJudged_staysMissing(@TempDir Path folder) throws Exception {
         Set<String> missing = Features.all();
+        String judged = "command.value.add_and_get.delta";
         try (ObservedWorker worker = new ObservedWorker(cluster.connectString(), new CounterWorkload(), folder)) {
-            worker.step();
-            worker.step();
-            worker.removeJudged(missing);
+            for (int i = 0; i < STEPS && missing.contains(judged); i++) { // a step may lose its session
+                worker.step();
+                worker.removeJudged(missing);
+            }
 
             assertThat(worker.sent()).contains("parameters.value.typecode");
         }
         assertThat(missing)
                 .contains("parameters.value.typecode", "command.value.guards", "command.dict.put.ttl_nanos")
-                .doesNotContain("command.value.add_and_get.delta");
+                .doesNotContain(judged);
     }
 }

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Worker of one workload, whose requests pass a proxy that notes their features. */
@@ -93,25 +94,40 @@ final class ObservedWorker extends SessionsGrpc.SessionsImplBase implements Auto
 
     @Override
     public StreamObserver<ClientFrame> connect(StreamObserver<ServerFrame> client) {
-        StreamObserver<ClientFrame> toNode = SessionsGrpc.newStub(node).connect(client);
+        return mapped(SessionsGrpc.newStub(node).connect(mapped(client, ObservedWorker::withoutAddresses)), frame -> {
+            long time = System.nanoTime() - origin;
+            frame.getRequests().getRequestsList().forEach(request -> sent.add(new Sent(time, Features.of(request))));
+            return frame;
+        });
+    }
+
+    /** Hides the node. A client that knows its address bypasses the proxy as soon as an answer is late. */
+    private static ServerFrame withoutAddresses(ServerFrame frame) {
+        ServerFrame.Builder copy = frame.toBuilder();
+        switch (frame.getFrameCase()) {
+            case WELCOME -> copy.getWelcomeBuilder().clearMembers();
+            case NOTICE -> copy.getNoticeBuilder().clearMembers();
+            case NOT_LEADER -> copy.getNotLeaderBuilder().clearMembers().clearLeaderAddress();
+            default -> {}
+        }
+        return copy.build();
+    }
+
+    private static <T> StreamObserver<T> mapped(StreamObserver<T> target, UnaryOperator<T> mapping) {
         return new StreamObserver<>() {
             @Override
-            public void onNext(ClientFrame frame) {
-                long time = System.nanoTime() - origin;
-                frame.getRequests()
-                        .getRequestsList()
-                        .forEach(request -> sent.add(new Sent(time, Features.of(request))));
-                toNode.onNext(frame);
+            public void onNext(T frame) {
+                target.onNext(mapping.apply(frame));
             }
 
             @Override
             public void onError(Throwable failure) {
-                toNode.onError(failure);
+                target.onError(failure);
             }
 
             @Override
             public void onCompleted() {
-                toNode.onCompleted();
+                target.onCompleted();
             }
         };
     }
