@@ -115,6 +115,9 @@ public final class ClusterVersions {
     /** Version from which there are sessions for single calls, request keys, and commands by name. */
     public static final int CALLS = 9;
 
+    /** Version from which deferred tasks and items keep a share of an entry, whatever the work before them took. */
+    public static final int KEPT_SHARES = 9;
+
     /** Highest version that this release supports. */
     public static final int LATEST = FAIR_HISTORY;
 

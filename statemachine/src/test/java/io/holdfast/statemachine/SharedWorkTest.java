@@ -8,9 +8,11 @@ import io.holdfast.protocol.ObjectId;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.EventParameters;
 import io.holdfast.protocol.v1.Parameters;
+import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.event.EventDsl;
 import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.queue.QueueDsl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,7 +24,11 @@ class SharedWorkTest {
     private static final int LONG_TASKS = 20;
     private static final int WAITS = 250;
     private static final int WORK = 4_000;
+    private static final int SMALL = 20;
     private static final int BEFORE = ClusterVersions.SHARED_WORK - 1;
+    private static final Parameters EVENT = Parameters.newBuilder()
+            .setEvent(EventParameters.getDefaultInstance())
+            .build();
 
     /** Sessions that each wait for their own event. The last one has few waits. */
     private static final class Load {
@@ -32,12 +38,9 @@ class SharedWorkTest {
 
         Load(int version, int waitsOfTheLast) {
             script = new Script().version(version);
-            Parameters parameters = Parameters.newBuilder()
-                    .setEvent(EventParameters.getDefaultInstance())
-                    .build();
             for (int i = 0; i <= LONG_TASKS; i++) {
                 SessionId session = script.session("s" + i);
-                ObjectId event = script.openObject(session, "E" + i, parameters);
+                ObjectId event = script.openObject(session, "E" + i, EVENT);
                 script.applyAll(IntStream.range(0, i < LONG_TASKS ? WAITS : waitsOfTheLast)
                         .mapToObj(unused -> script.item(session, EventDsl.await(event)))
                         .toArray(LogItem[]::new));
@@ -81,6 +84,61 @@ class SharedWorkTest {
         load.script.expire(load.sessions.toArray(SessionId[]::new));
         return load.lastEntryWith(
                 entry -> entry.ended().stream().anyMatch(each -> each.session().equals(load.last())));
+    }
+
+    /** Begins the end of a session whose steps each rewrite a waiting put, which takes more work than an entry has. */
+    private static void beginLargeSteps(Script script) {
+        SessionId ending = script.session("ending");
+        ObjectId full = script.openObject(ending, "full", QueueDsl.parameters(1, 0, 0));
+        List<Value> large = List.of(TestValues.text("x".repeat(100 * WORK)));
+        IntStream.range(0, 3 * SMALL).forEach(i -> script.send(ending, QueueDsl.put(full, large, null)));
+        script.work(WORK);
+        script.close(ending);
+    }
+
+    private static long entriesThatAnswer(Script script, SessionId session) {
+        return script.finish().stream()
+                .filter(entry -> entry.completions().stream()
+                        .anyMatch(each -> each.session().equals(session)))
+                .count();
+    }
+
+    private static long entriesForItemsBesideLargeSteps(int version) {
+        Script script = new Script().version(version);
+        SessionId other = script.session("other");
+        ObjectId free = script.openObject(other, "free", QueueDsl.parameters(0, 0, 0));
+        beginLargeSteps(script);
+
+        script.apply(IntStream.range(0, SMALL)
+                .mapToObj(i -> script.item(other, QueueDsl.put(free, List.of(TestValues.integer(i)), null)))
+                .toArray(LogItem[]::new));
+        return entriesThatAnswer(script, other);
+    }
+
+    private static long entriesForWaitersBesideLargeSteps(int version) {
+        Script script = new Script().version(version);
+        SessionId other = script.session("other");
+        ObjectId event = script.openObject(other, "event", EVENT);
+        IntStream.range(0, WAITS).forEach(i -> script.send(other, EventDsl.await(event)));
+        beginLargeSteps(script);
+
+        script.send(other, EventDsl.set(event));
+        return entriesThatAnswer(script, other);
+    }
+
+    @Test
+    void items_keepTheirShare_besideStepsThatExceedTheBudget() {
+        assertThat(entriesForItemsBesideLargeSteps(ClusterVersions.KEPT_SHARES)).isOne();
+        assertThat(entriesForItemsBesideLargeSteps(ClusterVersions.KEPT_SHARES - 1))
+                .isEqualTo(SMALL);
+    }
+
+    @Test
+    void waiters_keepTheirShare_besideStepsThatExceedTheBudget() {
+        assertThat(entriesForWaitersBesideLargeSteps(ClusterVersions.KEPT_SHARES))
+                .isLessThan(3 * SMALL);
+        assertThat(entriesForWaitersBesideLargeSteps(ClusterVersions.KEPT_SHARES - 1))
+                .isGreaterThan(3 * SMALL);
     }
 
     @Test

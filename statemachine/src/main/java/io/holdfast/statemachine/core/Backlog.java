@@ -56,6 +56,7 @@ final class Backlog {
             watches.add(new Watch(listener, first, meta.getItemsReceived()));
         }
         Progress progress = new Progress();
+        context.limitWork(progress.maxWork);
         notifyListeners();
         while (meta.getItemsApplied() < first && progress.mayContinue()) {
             applyEarlier(progress);
@@ -102,6 +103,7 @@ final class Backlog {
 
     /** Tracks the items that one entry applies. */
     private final class Progress {
+        private final long maxWork = context.budget().items(context.rows().work());
         private boolean begun;
 
         boolean mayContinue() {
@@ -123,11 +125,12 @@ final class Backlog {
             long before = context.rows().work();
             if (context.version() >= ClusterVersions.SHARED_WORK) {
                 MetaRow.Builder meta = context.meta();
-                context.limitWork(context.budget().item(before, meta.getItemsReceived() - meta.getItemsApplied()));
+                long itemsLeft = meta.getItemsReceived() - meta.getItemsApplied();
+                context.limitWork(context.budget().item(before, maxWork, itemsLeft));
             }
             applier.apply(item, term);
             usage.settle(); // also, no later fault undoes the item
-            context.limitWork(context.budget().items());
+            context.limitWork(maxWork);
             Watch own = watches.peek();
             if (own != null && own.first() <= context.meta().getItemsApplied()) {
                 own.listener().onItem(item, context.rows().work() - before);

@@ -113,14 +113,17 @@ final class DeferredWork {
 
     /** Does this entry's share of the work that clients wait for: ends of sessions and of waits. */
     void resume() {
-        long max = context.budget().deferred();
         MetaRow.Builder meta = context.meta();
         if (!isPending()) {
             meta.setNextEnding(0).setNextServed(0);
             return;
         }
-        meta.setNextEnding(each(ends, meta.getNextEnding(), max, id -> sessionEnds.resume(new SessionId(id))));
-        meta.setNextServed(each(served, meta.getNextServed(), max, id -> serve(new ObjectId(id))));
+        meta.setNextEnding(each(ends, meta.getNextEnding(), limit(), id -> sessionEnds.resume(new SessionId(id))));
+        meta.setNextServed(each(served, meta.getNextServed(), limit(), id -> serve(new ObjectId(id))));
+    }
+
+    private long limit() {
+        return context.budget().deferred(context.rows().work());
     }
 
     /** Removes what ended sessions left behind, for which no client waits, up to that total work. */

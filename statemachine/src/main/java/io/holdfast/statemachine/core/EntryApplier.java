@@ -168,10 +168,9 @@ public final class EntryApplier {
         }
         timers.fire();
         context.deferred().resume();
-        context.limitWork(context.budget().deferred());
+        context.limitWork(context.budget().deferred(rows.work()));
         context.access().resume();
         context.events().seal();
-        context.limitWork(context.budget().items());
         context.result().setWorkBeforeItems(rows.work());
         backlog.apply(entry, listener);
         removeUnreachable();

@@ -60,7 +60,7 @@ public abstract class EntryContext implements UsageLedger.Entry {
         meta = before.toBuilder();
         result = new ApplyResult(entryIndex);
         budget = entryBudget;
-        workLimit = entryBudget.items();
+        workLimit = entryBudget.items(0);
         rows.setOfFirstRelease(entryBudget.isOfFirstRelease());
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.core;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.store.Rows;
@@ -14,7 +15,8 @@ import io.holdfast.statemachine.store.Rows;
  * <p>Units are the same on every node, as they depend on the rows alone. They are a part of the replicated behaviour:
  * releases that count differently must not apply the same log.
  *
- * <p>Each sort of work has a share, so that it makes progress however much there is of the others.
+ * <p>Each sort of work has a share, so that it makes progress however much there is of the others. One step with a
+ * large value can take more than the whole budget, so a part of each share counts from the work that is done.
  */
 final class WorkBudget {
     /**
@@ -34,22 +36,25 @@ final class WorkBudget {
 
     private final long units;
     private final boolean isOfFirstRelease;
+    private final boolean keepsShares;
 
     /** @param units as the entry names them; 0: the default */
     WorkBudget(int units) {
-        this(units, false);
+        this(units, false, true);
     }
 
-    private WorkBudget(int units, boolean isOfFirstRelease) {
+    private WorkBudget(int units, boolean isOfFirstRelease, boolean keepsShares) {
         this.isOfFirstRelease = isOfFirstRelease;
+        this.keepsShares = keepsShares;
         this.units = units == 0 ? DEFAULT : Integer.toUnsignedLong(units);
     }
 
     /** Returns the budget of an entry, given the state before it. */
     static WorkBudget of(LogEntry entry, MetaRow before) {
-        return entry.getWork() == 0 && entry.getVersion() == 0 && before.getVersion() == 0
-                ? new WorkBudget(FIRST_RELEASE, true)
-                : new WorkBudget(entry.getWork());
+        int version = Math.max(entry.getVersion(), before.getVersion());
+        return entry.getWork() == 0 && version == 0
+                ? new WorkBudget(FIRST_RELEASE, true, false)
+                : new WorkBudget(entry.getWork(), false, version >= ClusterVersions.KEPT_SHARES);
     }
 
     boolean isOfFirstRelease() {
@@ -71,9 +76,13 @@ final class WorkBudget {
         return units / 10;
     }
 
-    /** Returns the total work up to which waits and ends of sessions of earlier entries continue. */
-    long deferred() {
-        return units * 6 / 10;
+    /** Returns the total work up to which one sort of deferred tasks continues, if {@code done} units are done. */
+    long deferred(long done) {
+        return atLeast(units * 6 / 10, done + units / 10);
+    }
+
+    private long atLeast(long usual, long kept) {
+        return keepsShares ? Math.max(usual, kept) : usual;
     }
 
     /** Returns the units for the next of several deferred tasks: an equal part of those left, and at most half. */
@@ -81,9 +90,9 @@ final class WorkBudget {
         return Math.min(unitsLeft / 2, Math.max(LEAST_SHARE, unitsLeft / (tasks + 1)));
     }
 
-    /** Returns the total work up to which items are applied. */
-    long items() {
-        return units;
+    /** Returns the total work up to which items are applied, if {@code done} units are done before them. */
+    long items(long done) {
+        return atLeast(units, done + units * 3 / 10);
     }
 
     /**
@@ -91,11 +100,12 @@ final class WorkBudget {
      * so that they do not delay the items behind it.
      *
      * @param done the units that are done before the item
+     * @param max the total work up to which items are applied
      * @param itemsLeft the number of items that are not applied, including this one
      */
-    long item(long done, long itemsLeft) {
-        long share = Math.max((units - done) / itemsLeft, Math.max(units / 16, LEAST_SHARE));
-        return Math.min(units, done + share);
+    long item(long done, long max, long itemsLeft) {
+        long share = Math.max((max - done) / itemsLeft, Math.max(units / 16, LEAST_SHARE));
+        return Math.min(max, done + share);
     }
 
     /** Returns the total work up to which unreachable rows are removed, if {@code done} units are done before. */
