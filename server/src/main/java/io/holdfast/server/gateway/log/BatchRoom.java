@@ -89,6 +89,11 @@ final class BatchRoom {
         return request instanceof GatewayRequest.SessionOpening opening ? estimates.of(opening.item()) : 0;
     }
 
+    /** Returns the estimated units of work of the requests that were added. */
+    long work() {
+        return work;
+    }
+
     /** Returns the requests that were added, in order. */
     List<GatewayRequest> requests() {
         return requests;

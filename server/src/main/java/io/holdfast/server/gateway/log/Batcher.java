@@ -74,6 +74,9 @@ public final class Batcher implements AutoCloseable {
     private long appendedAt;
     private boolean awaitsSpacing;
     private int inFlight;
+    /** Estimated units of work of the entries in flight. One large item can have those of several budgets. */
+    private long workInFlight;
+
     private boolean closed;
 
     /** Contents of one entry. It receives the results of the entry, as the listener of its {@link LogBatch}. */
@@ -84,8 +87,8 @@ public final class Batcher implements AutoCloseable {
         LogBatch toBatch(int version);
     }
 
-    /** Batch for the log of the current term, and the shares of windows to release after the batch is applied. */
-    private record Filled(ReplicatedLog log, LogBatch batch, List<WindowShare> shares, boolean isEntry) {}
+    /** Batch for the log of the current term, with its work and the shares of windows to release after it. */
+    private record Filled(ReplicatedLog log, LogBatch batch, long work, List<WindowShare> shares, boolean isEntry) {}
 
     public Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, MeterRegistry registry) {
         this.leadership = leadership;
@@ -234,7 +237,13 @@ public final class Batcher implements AutoCloseable {
         if (confirming || !needsEntry()) {
             return inFlight == 0;
         }
-        return inFlight < maxInFlight && (inFlight < MAX_IN_FLIGHT_UNTIL_FULL || isFull());
+        return inFlight < maxInFlight && (inFlight < MAX_IN_FLIGHT_UNTIL_FULL || (isFull() && hasBudget()));
+    }
+
+    /** Returns whether a further entry would be applied soon. On a slow network, entries in flight mostly travel. */
+    private boolean hasBudget() {
+        return spacingNanos > 0
+                || workInFlight < (long) maxInFlight * leadership.pace().units();
     }
 
     private boolean isFull() {
@@ -287,6 +296,7 @@ public final class Batcher implements AutoCloseable {
         }
         synchronized (this) {
             inFlight--;
+            workInFlight -= entry.work();
             confirming = false;
             signal();
         }
@@ -300,7 +310,12 @@ public final class Batcher implements AutoCloseable {
         }
         boolean needsEntry = needsEntry();
         Batch next = batches.apply(term);
-        List<WindowShare> shares = fill(next);
+        long units = estimates.room(leadership.pace().units());
+        BatchRoom room = new BatchRoom(estimates, units, maxBytes);
+        if (!held) {
+            queue.fill(units, room::add);
+        }
+        List<WindowShare> shares = fill(next, room);
         LogBatch batch = next.toBatch(leadership.version());
         // Queries must find the effects of timers that are due, for example of an expiry.
         confirming =
@@ -309,21 +324,16 @@ public final class Batcher implements AutoCloseable {
         overflowed = !queue.isEmpty() && !held;
         due = overflowed;
         inFlight++;
+        workInFlight += room.work();
         appendedAt = System.nanoTime();
-        return new Filled(term.log(), batch, shares, !confirming);
+        return new Filled(term.log(), batch, room.work(), shares, !confirming);
     }
 
-    /** Moves the callbacks and the next requests to a batch, and returns the shares of these requests. */
-    private List<WindowShare> fill(Batch next) {
+    /** Moves the callbacks and the chosen requests to a batch, and returns the shares of these requests. */
+    private List<WindowShare> fill(Batch next, BatchRoom room) {
         for (var each = callbacks.iterator(); each.hasNext(); each.remove()) { // clear() would visit the whole table
             next.add(each.next());
         }
-        if (held) {
-            return List.of();
-        }
-        long units = estimates.room(leadership.pace().units());
-        BatchRoom room = new BatchRoom(estimates, units, maxBytes);
-        queue.fill(units, room::add);
         List<WindowShare> shares = new ArrayList<>();
         for (GatewayRequest request : room.requests()) {
             queuedForEntry -= request.needsEntry() ? 1 : 0;

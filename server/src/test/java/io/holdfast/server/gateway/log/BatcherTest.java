@@ -138,6 +138,25 @@ class BatcherTest {
     }
 
     @Test
+    void thirdEntryInFlight_waits_whileTwoHaveTheWorkOfAllBudgets() throws InterruptedException {
+        LogItem open =
+                LogItem.newBuilder().setOpen(OpenSession.getDefaultInstance()).build();
+        leadership.pace().estimates().learn(open, 2L * EntryPace.MOST_UNITS);
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
+            wide.start(results.gateway.service()::newBatch);
+            IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
+            assertThat(nextBatch()).containsExactly(1);
+            assertThat(nextBatch()).containsExactly(2);
+            requireNoBatch();
+
+            apply();
+
+            assertThat(nextBatch()).containsExactly(3);
+            requireNoBatch();
+        }
+    }
+
+    @Test
     void requests_duringAnEntry_formTheNextBatch_inOrder() throws InterruptedException {
         fillFlights();
         for (int i = 0; i < 8; i++) {
