@@ -11,10 +11,14 @@ import io.holdfast.server.metrics.DiskReading;
 import io.holdfast.server.raft.FileTrees;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.statemachine.Kernel;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Creates the status of a node. */
 final class StatusReport {
+    /** Time for which the sizes on disk are reused, because reading them visits every file. */
+    private static final Duration SIZES_AGE = Duration.ofSeconds(1);
+
     private final NodeConfig config;
     private final NodeInfo node;
     private final Gateway gateway;
@@ -29,7 +33,7 @@ final class StatusReport {
         this.gateway = gateway;
         this.disk = disk;
         this.memberDisks = memberDisks;
-        this.reading = new DiskReading("sizes-" + config.self().name(), this::readSizes);
+        this.reading = new DiskReading("sizes-" + config.self().name(), SIZES_AGE, this::readSizes);
     }
 
     private void readSizes() {

@@ -20,6 +20,7 @@ public final class DiskReading {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Duration STALLED_PATIENCE = Duration.ofMillis(200);
 
+    private final long maxAgeNanos;
     private final Runnable update;
     private final ExecutorService thread;
     private @Nullable Running running;
@@ -28,12 +29,18 @@ public final class DiskReading {
 
     /** Creates the reading. Its thread exists only for a second after each update. */
     public DiskReading(String threadName, Runnable update) {
+        this(threadName, Duration.ZERO, update);
+    }
+
+    /** Creates a reading whose next update begins at least {@code maxAge} after the last one has begun. */
+    public DiskReading(String threadName, Duration maxAge, Runnable update) {
+        this.maxAgeNanos = maxAge.toNanos();
         this.update = update;
         this.thread = NodeThreads.pool(threadName, 1, Duration.ofSeconds(1));
     }
 
     /**
-     * Begins an update unless one runs, and waits until it has ended or is two seconds old.
+     * Begins an update unless one runs or is recent, and waits until it has ended or is two seconds old.
      *
      * @param isStalled whether the disk is known to make no progress; the wait is shorter then
      */
@@ -51,7 +58,7 @@ public final class DiskReading {
     }
 
     private synchronized Running begin() {
-        if (running == null || running.done().isDone()) {
+        if (running == null || (running.done().isDone() && System.nanoTime() - running.since() >= maxAgeNanos)) {
             running = new Running(thread.submit(update), System.nanoTime());
         }
         return running;

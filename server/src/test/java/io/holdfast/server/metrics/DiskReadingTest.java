@@ -32,4 +32,19 @@ class DiskReadingTest {
         });
         assertThat(updates.get()).as("no updates have piled up").isLessThan(100);
     }
+
+    @Test
+    void recentUpdate_isReused() {
+        AtomicInteger updates = new AtomicInteger();
+        DiskReading reading = new DiskReading("reading", Duration.ofHours(1), updates::incrementAndGet);
+        eventually("the first update runs", Duration.ofSeconds(30), () -> {
+            reading.refresh(false);
+            return updates.get() > 0;
+        });
+
+        reading.refresh(false);
+        reading.refresh(false);
+
+        assertThat(updates).hasValue(1);
+    }
 }
