@@ -151,7 +151,13 @@ public final class QueueGenerator implements KindGenerator {
         Command.Builder one = QueueDsl.put(queue, List.of(TestValues.integer(1)), 0L);
         if (parameters.getDeadLetter() != 0) {
             ObjectId deadLetter = new ObjectId(parameters.getDeadLetter());
-            return List.of(QueueDsl.get(deadLetter, 3, 200L), one, QueueDsl.receive(queue, 1, 0L));
+            List<Command.Builder> commands = new ArrayList<>(
+                    List.of(QueueDsl.clear(deadLetter), QueueDsl.get(deadLetter, 3, 200L), QueueDsl.clear(queue), one));
+            for (int i = 0; i < parameters.getMaxDeliveries(); i++) {
+                commands.add(QueueDsl.receive(queue, 1, 0L));
+                commands.add(QueueDsl.giveBack(queue, List.of(model.last + 1))); // unless another put comes first
+            }
+            return commands;
         }
         List<Value> full = Collections.nCopies((int) Math.max(1, parameters.getMaxsize()), TestValues.integer(2));
         return List.of(QueueDsl.clear(queue), one, QueueDsl.put(queue, full, 20L), one);

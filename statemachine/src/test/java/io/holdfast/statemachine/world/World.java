@@ -54,6 +54,9 @@ public final class World {
     private static final int STEP_ROWS = 90;
 
     private static final int STEP_BYTES = 40_000;
+    /** Maximum number of waits that end in the first steps of an entry's parts, which need no budget. */
+    private static final int STEP_WAITS = 10;
+
     private static final int FEW_CANDIDATES = 6;
     private static final int FEW_ITEMS = 12;
 
@@ -189,7 +192,7 @@ public final class World {
                 "log time is %s, not %s",
                 kernel.logTime(),
                 world.now());
-        checkBound(entry, STEP_ROWS + rowsOfLastItem(entry, applied));
+        checkBounds(entry, applied);
         rowsCheck.touched(store);
         unless(
                 world.waits.alarms.isEmpty()
@@ -257,7 +260,21 @@ public final class World {
      * Checks that an entry does not exceed its budget by more than one step, and that it stores one row per remaining
      * item.
      */
-    private void checkBound(LogEntry entry, int stepRows) {
+    private void checkBounds(LogEntry entry, ApplyResult applied) {
+        unapplied.addAll(entry.getItemsList());
+        int waits = applied.completions().size();
+        Command last = Command.getDefaultInstance(); // only the last item may exceed the budget
+        for (; unapplied.size() > applied.backlog(); waits--) {
+            last = unapplied.remove().getCommand().getCommand();
+        }
+        int steps = last.getTransaction().getThenCount() + last.getTransaction().getOtherwiseCount();
+        unless(
+                entry.getWork() == 0 || waits <= STEP_WAITS + 2 * steps + entry.getWork() / 10,
+                Invariant.BOUNDED,
+                "an entry of work %s has ended %s waits",
+                entry.getWork(),
+                waits);
+        int stepRows = STEP_ROWS + furtherRows(last);
         unless(
                 entry.getWork() == 0
                         || (store.changedRows <= stepRows + entry.getItemsCount() + entry.getWork() / 2
@@ -268,19 +285,6 @@ public final class World {
                 entry.getWork(),
                 store.changedRows,
                 store.writtenBytes);
-    }
-
-    /**
-     * Returns the rows of the values and deliveries that the last applied item names. One step handles all of them, and
-     * only the last item of an entry may exceed the budget.
-     */
-    private int rowsOfLastItem(LogEntry entry, ApplyResult applied) {
-        unapplied.addAll(entry.getItemsList());
-        Command last = Command.getDefaultInstance();
-        while (unapplied.size() > applied.backlog()) {
-            last = unapplied.remove().getCommand().getCommand();
-        }
-        return furtherRows(last);
     }
 
     /** Returns the rows that a command may change beyond one step: a transaction is not cut between its steps. */
