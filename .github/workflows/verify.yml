@@ -14,7 +14,7 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -23,8 +23,10 @@ jobs:
           java-version: 17
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      # The test of the chart needs root.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+      # The test of the chart needs root. A pull request waits only for the short run.
+      - run: >-
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository"
+          .ci/run ${{ github.event_name == 'push' && '--all' || '' }}
       - name: Keep the reports of failed tests
         if: failure()
         uses: actions/upload-artifact@v4

@@ -52,6 +52,7 @@ class ChaosRunIT {
     }
 
     @Test
+    @Tag("long")
     void plantedBug_isDetected() throws Exception {
         gate_detectsItsBug(RedGate.named("duplicate-applied").orElseThrow());
     }

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs each scenario briefly; its command makes a long run. */
 @Timeout(1800)
+@Tag("long")
 class ScenariosIT {
     private static final Path REPORTS = Path.of("target/chaos-reports");
     private static final long SEED = Long.getLong("seed", 1);

@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class OneAddressIT {
     private static final List<String> NAMES = List.of("n1", "n2", "n3");
 

@@ -12,11 +12,13 @@ import io.holdfast.protocol.v1.CommandProto;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Smoke test: three processes, one client, and a killed leader. */
+@Tag("long")
 class ProcessClusterIT {
     @TempDir
     Path temporary;

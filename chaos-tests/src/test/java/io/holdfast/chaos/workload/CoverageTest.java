@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the scripts with the Java API, and the requests that the workloads send to a node with the protocol. */
 @Tag("slow")
+@Tag("long")
 class CoverageTest {
 
     /** Only the gateway writes this command; clients must not send it. */

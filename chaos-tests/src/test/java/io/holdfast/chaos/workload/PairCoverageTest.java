@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the workload {@code mixed} against one node, until each sort of observer has seen each cause of a change. */
 @Tag("slow")
 @Timeout(600)
+@Tag("long")
 class PairCoverageTest {
     /** The default needs about 150 steps, and some seeds more than 500. */
     private static final long SEED = Long.getLong("seed", 7);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Sends signals to a process of {@code holdfast lock}. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // an interrupt does not end a read of a pipe
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class LockSignalsIT {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs Guava's test suite for {@link java.util.concurrent.ConcurrentMap}. */
 @Tag("slow")
+@Tag("long")
 class SharedDictContractTest {
 
     @Test

@@ -275,6 +275,7 @@ class SharedConditionTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void signal_ofMoreWaitersThanOneCommandWakes_goesOnUntilTheCountOrNoWaiterIsLeft() throws Exception {
         List<CompletableFuture<Void>> waits = manyWaits(4_500);
         SharedCondition othersCondition = others.condition("condition");
@@ -294,6 +295,7 @@ class SharedConditionTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void signal_whenTheLockIsLostBetweenItsCommands_fails_andThoseOfTheFirstStayAwake() throws Exception {
         List<CompletableFuture<Void>> waits = manyWaits(2_500);
         SharedCondition othersCondition = others.condition("condition");

@@ -55,6 +55,7 @@ class HoldfastNodeIT {
     }
 
     @Test
+    @Tag("long")
     void singleNode_servesTheTools_besideATestCluster_andItsDataOpensInAProcess() throws Exception {
         Path file = folder.resolve("n1/holdfast.yaml");
         Path log = folder.resolve("node.log");

@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls a follower of a cluster with TLS and users. */
 @Timeout(120)
+@Tag("long")
 class HttpSecurityIT {
     private static LocalCluster cluster;
     private static TrialCertificates certificates;

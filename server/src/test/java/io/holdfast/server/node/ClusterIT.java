@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests three nodes that lead, follow, stop and return, while clients count. */
+@Tag("long")
 class ClusterIT {
     private static final Duration CLOSING = Duration.ofSeconds(5);
 

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Damages each file of a data folder that a node has written. A start and a recovery must have the right state, or
  * refuse the folder.
  */
+@Tag("long")
 class DamagedFolderIT {
     private static final long SEED = 20261226;
     private static final Duration PATIENCE = Duration.ofSeconds(60);

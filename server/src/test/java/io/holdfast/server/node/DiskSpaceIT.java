@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the size of a data folder after large values were written and deleted. */
+@Tag("long")
 class DiskSpaceIT {
     private static final long SEED = 20261226;
     private static final Duration PATIENCE = Duration.ofMinutes(2);

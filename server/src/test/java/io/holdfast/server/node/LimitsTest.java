@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limits that clients reach in a cluster of one real node. */
 @Tag("slow")
+@Tag("long")
 class LimitsTest {
     private static final int CONNECTIONS = 5;
     private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests three nodes, one of which has a low disk and does not lead. */
+@Tag("long")
 class LowDiskIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String LOW = "n3";

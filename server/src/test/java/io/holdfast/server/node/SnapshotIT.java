@@ -25,11 +25,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Tests a node that was down until the others had purged the entries that it needs. */
+@Tag("long")
 class SnapshotIT {
     private static final long SEED = 20261122;
     private static final int VALUE_BYTES = 900_000;

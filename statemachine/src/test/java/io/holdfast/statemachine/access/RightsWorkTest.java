@@ -89,6 +89,7 @@ class RightsWorkTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void referencesWithSeparateContainers_readOneRowForEach_andStillFindHandles() {
         int paths = 80;
         int depth = 60;

@@ -34,12 +34,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the routes of the console over HTTP, on objects that a client has made. */
 @Timeout(300)
+@Tag("long")
 class ConsoleApiIT {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(HoldfastTestCluster.builder()

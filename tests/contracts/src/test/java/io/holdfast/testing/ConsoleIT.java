@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,7 @@ import org.openqa.selenium.Keys;
 @Timeout(300)
 @EnabledIf(value = "io.holdfast.testing.Browser#isInstalled", disabledReason = "needs chromium and chromium-driver")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class ConsoleIT {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(HoldfastTestCluster.builder()

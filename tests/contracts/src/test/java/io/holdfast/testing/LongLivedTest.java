@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the table of docs/long-lived.md: each cause against all long-lived parts of a client at once. */
 @Timeout(240)
 @Tag("slow")
+@Tag("long")
 class LongLivedTest {
     private static final Right[] ALL = {Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_CREATE};
 

@@ -30,12 +30,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces both CAs and all certificates while a client adds to a counter, in the steps of the documentation. */
 @Timeout(300)
+@Tag("long")
 class RotationIT {
     private final AtomicLong added = new AtomicLong();
 

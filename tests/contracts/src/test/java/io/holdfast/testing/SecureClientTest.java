@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the Java client against a node with TLS and authentication. */
 @Timeout(120)
 @Tag("slow")
+@Tag("long")
 class SecureClientTest {
     @RegisterExtension
     static final HoldfastExtension holdfast =

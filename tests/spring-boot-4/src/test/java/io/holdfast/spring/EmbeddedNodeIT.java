@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.springframework.util.ClassUtils;
 
 /** Starts applications with a node of their own. */
 @Timeout(180)
+@Tag("long")
 class EmbeddedNodeIT {
     @TempDir
     Path folder;

@@ -47,6 +47,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ import org.springframework.dao.CannotAcquireLockException;
 
 /** Exposes the lock registry, the lock provider and the long-lived commands together to each cause of a failure. */
 @Timeout(180)
+@Tag("long")
 class LongLivedIT {
     private final LocalNodes nodes = new LocalNodes();
     private final ExecutorService threads = Executors.newCachedThreadPool();

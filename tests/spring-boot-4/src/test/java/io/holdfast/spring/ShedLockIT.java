@@ -16,6 +16,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Runs the tests of ShedLock for its providers, on the embedded node of an application. */
 @Timeout(120)
+@Tag("long")
 class ShedLockIT extends AbstractExtensibleLockProviderIntegrationTest {
     private static ConfigurableApplicationContext application;
 

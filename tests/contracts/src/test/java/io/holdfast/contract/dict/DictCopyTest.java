@@ -72,6 +72,7 @@ class DictCopyTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void equalsHashCodeAndToString_areThoseOfAMap() {
         Map<String, Long> expected = all(7);
         dict.update(expected);

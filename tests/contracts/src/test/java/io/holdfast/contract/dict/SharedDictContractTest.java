@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * of insertion, of any size.
  */
 @Tag("slow")
+@Tag("long")
 class SharedDictContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

@@ -56,6 +56,7 @@ class ListIteratorTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void listIterator_inEverySequenceOfThreeCalls() {
         new ListIteratorTester<Long>(3, List.of(7L), IteratorFeature.MODIFIABLE, List.of(1L, 2L), 0) {
             @Override

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * create thousands of lists to test the same iterator. {@link ListIteratorTest} replaces them.
  */
 @Tag("slow")
+@Tag("long")
 class SharedListContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * both at nearly the same moment, many times, and then checks that the lock is free.
  */
 @Tag("slow")
+@Tag("long")
 class LockRacesTest {
     private static final int ROUNDS = 60;
     private static final long SEED = 20_261_122;

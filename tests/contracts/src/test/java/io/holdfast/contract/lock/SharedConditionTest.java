@@ -193,6 +193,7 @@ class SharedConditionTest {
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // closing the client ends the waits
     @Tag("slow")
+    @Tag("long")
     void signal_ofMoreThanAThousandWaiters_wakesAsManyAsItIsToWake() throws Exception {
         try (HoldfastClient brief = shared.cluster().connect()) {
             SharedRLock briefly = brief.rlock(name);

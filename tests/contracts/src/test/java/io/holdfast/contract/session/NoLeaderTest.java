@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests what clients report while a cluster has no leader. */
 @Timeout(120)
 @Tag("slow")
+@Tag("long")
 class NoLeaderTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs the whole suite of guava-testlib for {@link Set}: general purpose, with null, in the order of insertion. */
 @Tag("slow")
+@Tag("long")
 class SharedSetContractTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
