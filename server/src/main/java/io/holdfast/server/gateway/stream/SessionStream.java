@@ -226,7 +226,8 @@ final class SessionStream implements UnopenedStreams.Stream {
 
     @Override
     public void refuseUnopened(String detail) {
-        refuse(detail, true);
+        // A caller without credentials can cause thousands each second, so only a metric counts them.
+        endWithRefusal(detail, true);
     }
 
     /**
@@ -236,6 +237,10 @@ final class SessionStream implements UnopenedStreams.Stream {
      */
     void refuse(String detail, boolean retry) {
         LOG.info("stream refused session={} reason={}", session, detail);
+        endWithRefusal(detail, retry);
+    }
+
+    private void endWithRefusal(String detail, boolean retry) {
         end(ServerFrame.newBuilder()
                 .setRefused(StreamRefused.newBuilder().setDetail(detail).setRetry(retry))
                 .build());

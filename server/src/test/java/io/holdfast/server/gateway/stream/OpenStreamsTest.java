@@ -3,6 +3,10 @@ package io.holdfast.server.gateway.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.server.fixture.Configs;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class OpenStreamsTest {
     private static final long HELLO = TimeUnit.SECONDS.toNanos(UnopenedStreams.FIRST_MESSAGE_SECONDS);
@@ -117,5 +122,30 @@ class OpenStreamsTest {
                         + " keep-alive at once.");
         assertThat(silent.isClosed()).isTrue();
         assertThat(clients.subList(1, 3)).allMatch(client -> client.frames.isEmpty());
+    }
+
+    @Test
+    void streamsWithoutHello_areEnded_withoutALogLineForEach() {
+        OpenStreams streams = streams(100, 100);
+        SessionStream silent = connect(streams, 0);
+        SessionStream other = connect(streams, 1);
+        Logger logger = (Logger) LoggerFactory.getLogger(SessionStream.class);
+        Level before = logger.getLevel();
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.INFO);
+        try {
+            unopened.endSilent(HELLO + 1);
+            other.refuse("another reason", false);
+        } finally {
+            logger.setLevel(before);
+            logger.detachAppender(lines);
+        }
+
+        assertThat(silent.isClosed()).isTrue();
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly("stream refused session=null reason=another reason");
     }
 }
