@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Metrics that several parts of a node share. */
+/** Metrics, and the limit of log lines, that several parts of a node share. */
 @NullMarked
 package io.holdfast.server.metrics;
 

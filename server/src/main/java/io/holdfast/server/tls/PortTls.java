@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.tls;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.holdfast.protocol.v1.CertificateStatus;
@@ -10,6 +8,7 @@ import io.holdfast.server.audit.AuditEvent;
 import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.TlsConfig;
+import io.holdfast.server.metrics.LogLimit;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.tls.CertificateNeeds;
 import io.holdfast.tls.TlsContext;
@@ -43,19 +42,13 @@ public final class PortTls {
 
     private static final int LINGER_MILLIS = 500;
 
-    /** Maximum number of different failures that are logged within {@link #QUIET}. */
-    private static final int LOGGED = 20;
-
-    private static final Duration QUIET = Duration.ofSeconds(30);
-
     private final String port;
     private final String host;
     private final TlsContext context;
     private final TlsConfig.ClientCertificates clients;
     private final AuditLog audit;
     private final Counter failures;
-    private final Cache<String, Boolean> logged =
-            CacheBuilder.newBuilder().expireAfterWrite(QUIET).build();
+    private final LogLimit logLimit = new LogLimit();
 
     /** Thread for the cryptography of handshakes, which would delay all connections of an event loop. */
     private final ThreadPoolExecutor handshakes;
@@ -233,8 +226,7 @@ public final class PortTls {
 
     private void report(String peer, String reason) {
         failures.increment();
-        logged.cleanUp();
-        if (logged.size() < LOGGED && logged.asMap().putIfAbsent(peer + reason, true) == null) {
+        if (logLimit.admits(peer + reason)) {
             LOG.warn("TLS handshake failed port={} peer={} reason={}", port, peer, reason);
         }
     }

@@ -17,6 +17,7 @@ import io.holdfast.server.access.LoginException;
 import io.holdfast.server.gateway.admission.Permissions;
 import io.holdfast.server.gateway.admission.RequestRate;
 import io.holdfast.server.gateway.admission.ResultSizes;
+import io.holdfast.server.metrics.LogLimit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -64,6 +65,7 @@ final class SessionStream implements UnopenedStreams.Stream {
             FlowControl flow,
             Permissions permissions,
             GatewayMetrics metrics,
+            LogLimit refusals,
             Function<SessionStream, RequestWindow.Target> router,
             Consumer<SessionStream> ended) {}
 
@@ -226,8 +228,7 @@ final class SessionStream implements UnopenedStreams.Stream {
 
     @Override
     public void refuseUnopened(String detail) {
-        // A caller without credentials can cause thousands each second, so only a metric counts them.
-        endWithRefusal(detail, true);
+        refuse(detail, true);
     }
 
     /**
@@ -236,11 +237,9 @@ final class SessionStream implements UnopenedStreams.Stream {
      * @param retry whether the client may connect again
      */
     void refuse(String detail, boolean retry) {
-        LOG.info("stream refused session={} reason={}", session, detail);
-        endWithRefusal(detail, retry);
-    }
-
-    private void endWithRefusal(String detail, boolean retry) {
+        if (shared.refusals().admits(session + detail)) {
+            LOG.info("stream refused session={} reason={}", session, detail);
+        }
         end(ServerFrame.newBuilder()
                 .setRefused(StreamRefused.newBuilder().setDetail(detail).setRetry(retry))
                 .build());

@@ -9,6 +9,7 @@ import io.holdfast.server.gateway.admission.Permissions;
 import io.holdfast.server.gateway.log.Batcher;
 import io.holdfast.server.gateway.log.LeaderLog;
 import io.holdfast.server.gateway.log.Leadership;
+import io.holdfast.server.metrics.LogLimit;
 import java.util.Optional;
 
 /** Creates the parts that serve the streams of a node, and connects them. */
@@ -54,6 +55,7 @@ final class StreamContext {
                 flow,
                 permissions,
                 metrics,
+                new LogLimit(),
                 stream -> new RequestRouter(stream, admission, permissions, log.batcher(), cursors, delivery),
                 streams::remove);
         metrics.watch(flow);

@@ -125,10 +125,10 @@ class OpenStreamsTest {
     }
 
     @Test
-    void streamsWithoutHello_areEnded_withoutALogLineForEach() {
+    void refusedStreams_areAllEnded_withOneLogLineForEachReason() {
         OpenStreams streams = streams(100, 100);
-        SessionStream silent = connect(streams, 0);
-        SessionStream other = connect(streams, 1);
+        List<SessionStream> refused =
+                List.of(connect(streams, 0), connect(streams, 0), connect(streams, 1), connect(streams, 1));
         Logger logger = (Logger) LoggerFactory.getLogger(SessionStream.class);
         Level before = logger.getLevel();
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -137,15 +137,18 @@ class OpenStreamsTest {
         logger.setLevel(Level.INFO);
         try {
             unopened.endSilent(HELLO + 1);
-            other.refuse("another reason", false);
+            refused.get(2).refuse("another reason", false);
+            refused.get(3).refuse("another reason", false);
         } finally {
             logger.setLevel(before);
             logger.detachAppender(lines);
         }
 
-        assertThat(silent.isClosed()).isTrue();
+        assertThat(refused).allMatch(SessionStream::isClosed);
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .containsExactly("stream refused session=null reason=another reason");
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("stream refused session=null reason=No message arrived"),
+                        line -> assertThat(line).isEqualTo("stream refused session=null reason=another reason"));
     }
 }
