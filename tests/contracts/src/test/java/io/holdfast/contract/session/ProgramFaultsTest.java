@@ -20,6 +20,7 @@ import io.holdfast.contract.SharedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that an error in a thread of the program ends only its current call and leaves nothing held, for each kind of
@@ -42,36 +45,32 @@ class ProgramFaultsTest {
     @RegisterExtension
     static final SharedCluster shared = new SharedCluster();
 
-    /** Calls that leave nothing held or waiting when they succeed. */
-    private static List<Action> calls(HoldfastClient client, String name) {
-        List<Action> calls = new ArrayList<>();
-        KindSample.all().forEach((kind, sample) -> calls.add(sample.callOf(client, name + "/" + kind)));
-        return calls;
+    static Set<String> kinds() {
+        return KindSample.all().keySet();
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("kinds")
     @Tag("nightly")
-    void stackOverflow_inACallOfAnyKind_leavesTheSessionAndEveryObjectWhole() throws Exception {
+    void stackOverflow_inACall_leavesTheSessionAndTheObjectWhole(String kind) throws Exception {
+        KindSample<?> sample = KindSample.all().get(kind);
         String name = shared.name();
         try (HoldfastClient client = shared.cluster().connect()) {
             long session = client.sessionId();
-            for (Action call : calls(client, name)) {
-                call.run();
-                for (int round = 0; round < 2; round++) {
-                    AtomicReference<Throwable> thrown = new AtomicReference<>();
-                    Runnable overflow = () -> thrown.set(overflow(call));
-                    // A different size each time, so that the stack overflows at another place.
-                    Thread deep = new Thread(null, overflow, "deep", (180 << 10) + round * 4096L);
-                    deep.start();
-                    deep.join();
-                    assertThat(thrown.get()).isInstanceOf(StackOverflowError.class);
-                }
-                call.run();
+            Action call = sample.callOf(client, name);
+            call.run();
+            for (int round = 0; round < 2; round++) {
+                AtomicReference<Throwable> thrown = new AtomicReference<>();
+                Runnable overflow = () -> thrown.set(overflow(call));
+                // A different size each time, so that the stack overflows at another place.
+                Thread deep = new Thread(null, overflow, "deep", (180 << 10) + round * 4096L);
+                deep.start();
+                deep.join();
+                assertThat(thrown.get()).isInstanceOf(StackOverflowError.class);
             }
+            call.run();
             assertThat(client.sessionId()).isEqualTo(session);
-            for (Action call : calls(shared.other(), name)) {
-                call.run(); // nothing is held by a thread that has ended
-            }
+            sample.callOf(shared.other(), name).run(); // nothing is held by a thread that has ended
         }
     }
 
