@@ -2,6 +2,7 @@
 """Real nodes for tests. `python nodes.py COMMAND...` runs a command with three of them in HOLDFAST_ENDPOINTS."""
 
 import contextlib
+import itertools
 import os
 import select
 import socket
@@ -20,6 +21,11 @@ from holdfast.managers import _node
 ROOT = Path(__file__).resolve().parents[2]
 COMMAND = os.environ.get("HOLDFAST_TEST_COMMAND", str(ROOT / "bin/holdfast"))
 JAVA_OPTIONS = _node._java_options()  # most of the work of these nodes is their start
+
+# The port of a stopped node seems to be free. So each worker of pytest-xdist has its own ports, below those that the
+# system assigns.
+_WORKER = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
+PORTS = itertools.cycle(range(30_000 + _WORKER, 32_768, int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "1"))))
 
 
 def until(condition, seconds=120, pause=0.05):
@@ -45,10 +51,11 @@ def admin(settings, method, request, answer):
         raise ConnectionError(stream.failure)
 
 
-def free_addresses(count):
-    with contextlib.ExitStack() as stack:
-        servers = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
-        return [f"127.0.0.1:{server.getsockname()[1]}" for server in servers]
+def free_address():
+    for port in itertools.islice(PORTS, 1_000):
+        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", port)):
+            return f"127.0.0.1:{port}"
+    raise OSError("1,000 ports in a row are in use")
 
 
 class Node:
@@ -89,7 +96,7 @@ class Cluster:
     def __init__(self, folder, size):
         self.config = Path(folder, "holdfast.yaml")
         self.login = {}
-        free = free_addresses(3 * size)
+        free = [free_address() for _ in range(3 * size)]
         self.nodes = [Node(self, f"n{number + 1}", free.pop()) for number in range(size)]
         self.endpoints = ",".join(node.address for node in self.nodes)
         lines = [
