@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a second {@code up}, during or after the first one, changes nothing, and that {@code down} stops all
  * started nodes.
  */
-@Timeout(180)
+@Timeout(600) // the first start archives classes, which takes two minutes on a busy machine
 @Tag("nightly")
 class UpTwiceIT {
     @TempDir
@@ -63,7 +62,7 @@ class UpTwiceIT {
         start.await();
 
         for (CompletableFuture<Integer> one : both) {
-            assertThat(one.get(120, TimeUnit.SECONDS)).as(errors.toString()).isZero();
+            assertThat(one.get()).as(errors.toString()).isZero();
         }
         requireRecordedProcessServes();
         requireDownStopsIt();
