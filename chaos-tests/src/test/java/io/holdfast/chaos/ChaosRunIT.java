@@ -28,6 +28,7 @@ class ChaosRunIT {
     private static final long SEED = Long.getLong("seed", 1);
 
     @Test
+    @Tag("long")
     void smokeRun_isValid() throws Exception {
         RunPlan plan = new RunPlan(
                 Preset.SMOKE.workloads(), Preset.SMOKE.faults(), SEED, 3, 1, Optional.empty(), Optional.empty());

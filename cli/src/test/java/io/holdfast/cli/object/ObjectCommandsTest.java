@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the commands for objects and sessions against a real node. */
 @Timeout(120)
 @Tag("slow")
+@Tag("long")
 class ObjectCommandsTest {
     @RegisterExtension
     static final HoldfastExtension holdfast = HoldfastExtension.of(

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.dao.CannotAcquireLockException;
@@ -81,6 +82,7 @@ class LockRegistryIT {
     }
 
     @Test
+    @Tag("long")
     void leaderInitiator_leadsThroughAFailover_andStepsDownWithoutAMajority() throws Exception {
         try (HoldfastClient one = Cluster.NODES.connect(builder -> builder.ttl(Duration.ofMinutes(2)));
                 HoldfastClient two = Cluster.NODES.connect(builder -> builder.ttl(Duration.ofMinutes(2)))) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class StarterIT {
     }
 
     @Test
+    @Tag("long")
     void updatedBundle_isUsedForNewConnections() {
         List<HoldfastClientBuilder> builders = new ArrayList<>();
         runner.withBean(HoldfastClientCustomizer.class, () -> builders::add).run(context -> {
