@@ -26,7 +26,9 @@ import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ final class ClientEventLoops implements AutoCloseable {
     private final AtomicInteger open = new AtomicInteger();
     private final EventLoopGroup accepting;
     private final EventLoopGroup serving;
+    private final Map<EventLoop, HandshakeQueue> handshakes = new ConcurrentHashMap<>();
 
     /**
      * @param node the name of the node
@@ -162,7 +165,8 @@ final class ClientEventLoops implements AutoCloseable {
         EventLoop loop = serving.next();
         known.runsOn(loop);
         connection.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-        connection.pipeline().addLast(new FirstBytes(relays, known, () -> {
+        HandshakeQueue queue = handshakes.computeIfAbsent(loop, ClientEventLoops::handshakesOf);
+        connection.pipeline().addLast(new FirstBytes(relays, known, queue, () -> {
             // These must come before gRPC: Netty skips a handler that was added after gRPC's for its first write.
             tls.ifPresent(secure -> secure.accept(connection, "h2", known::verified));
             connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
@@ -175,6 +179,13 @@ final class ClientEventLoops implements AutoCloseable {
         ChannelFuture unused = loop.register(connection);
         Future<?> deadline = loop.schedule(() -> closeIfUnused(connection, known), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
         unused = connection.closeFuture().addListener(closed -> deadline.cancel(false));
+    }
+
+    private static HandshakeQueue handshakesOf(EventLoop loop) {
+        // Unlike execute, this lets the loop poll its sockets between the tasks.
+        return new HandshakeQueue(turn -> {
+            Future<?> unused = loop.schedule(turn, 0, TimeUnit.NANOSECONDS);
+        });
     }
 
     private void closeIfUnused(Channel connection, ClientConnection known) {

@@ -7,12 +7,14 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.holdfast.server.gateway.connection.ClientConnection;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * First handler of a new connection at the client port. It passes a request for a relay to {@link Relays}, and any
- * other connection to TLS and gRPC.
+ * other connection to TLS and gRPC, when the {@link HandshakeQueue} allows that.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
 final class FirstBytes extends ChannelInboundHandlerAdapter {
@@ -22,13 +24,20 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
 
     private final Relays relays;
     private final ClientConnection connection;
+    private final HandshakeQueue handshakes;
     private final Runnable serve;
     private final StringBuilder request = new StringBuilder();
 
+    /** Bytes that were read before the handshake. Not empty while the connection is in the queue. */
+    private final Queue<ByteBuf> early = new ArrayDeque<>(1);
+
+    private Runnable leaveQueue = () -> {};
+
     /** @param serve adds the handlers with which this node serves the connection */
-    FirstBytes(Relays relays, ClientConnection connection, Runnable serve) {
+    FirstBytes(Relays relays, ClientConnection connection, HandshakeQueue handshakes, Runnable serve) {
         this.relays = relays;
         this.connection = connection;
+        this.handshakes = handshakes;
         this.serve = serve;
     }
 
@@ -40,6 +49,10 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf data = (ByteBuf) message;
+        if (!early.isEmpty()) {
+            early.add(data); // Netty reads the rest of a connection that the client has closed
+            return;
+        }
         if (request.isEmpty() && !isRequest(data)) {
             serveHere(context, data);
             return;
@@ -77,9 +90,38 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
     }
 
     private void serveHere(ChannelHandlerContext context, ByteBuf first) {
+        if (handshakes.tryBegin()) {
+            beginHandshake(context);
+            context.pipeline().fireChannelRead(first);
+        } else {
+            early.add(first);
+            context.channel().config().setAutoRead(false);
+            leaveQueue = handshakes.add(() -> resume(context));
+        }
+    }
+
+    private void resume(ChannelHandlerContext context) {
+        if (context.channel().isActive()) {
+            beginHandshake(context);
+            context.channel().config().setAutoRead(true);
+            while (!early.isEmpty()) {
+                context.pipeline().fireChannelRead(early.remove());
+            }
+            context.pipeline().fireChannelReadComplete();
+        }
+    }
+
+    private void beginHandshake(ChannelHandlerContext context) {
         context.pipeline().remove(this);
         serve.run();
-        context.pipeline().fireChannelRead(first);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        leaveQueue.run();
+        early.forEach(ByteBuf::release);
+        early.clear();
+        context.fireChannelInactive();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.metrics.LogLimit;
-import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.tls.CertificateNeeds;
 import io.holdfast.tls.TlsContext;
 import io.micrometer.core.instrument.Counter;
@@ -20,10 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -49,9 +45,7 @@ public final class PortTls {
     private final AuditLog audit;
     private final Counter failures;
     private final LogLimit logLimit = new LogLimit();
-
-    /** Thread for the cryptography of handshakes, which would delay all connections of an event loop. */
-    private final ThreadPoolExecutor handshakes;
+    private final HandshakeThread handshakes;
 
     /**
      * @param host the host at which others reach the port
@@ -63,7 +57,7 @@ public final class PortTls {
         this.context = new TlsContext(config.settings(node), needs(node, port, host, config), InstantSource.system());
         this.clients = config.clientCertificates();
         this.audit = audit;
-        this.handshakes = NodeThreads.pool("tls-" + port + "-" + node, 1, Duration.ofSeconds(10));
+        this.handshakes = new HandshakeThread("tls-" + port + "-" + node);
         this.failures = Counter.builder("holdfast.tls.failures")
                 .description("TLS handshakes that have failed")
                 .tag("port", port)
@@ -149,18 +143,7 @@ public final class PortTls {
                     lingering.begin();
                     refused(peer, cause);
                 });
-        connection.pipeline().addFirst(lingering, new SslHandler(engine, handshakesOf(connection)), gate);
-    }
-
-    /**
-     * Each connection queues one task at a time. Tasks of closed connections are skipped, so they cannot accumulate.
-     */
-    private Executor handshakesOf(Channel connection) {
-        return task -> handshakes.execute(() -> {
-            if (connection.isOpen()) {
-                task.run();
-            }
-        });
+        connection.pipeline().addFirst(lingering, new SslHandler(engine, handshakes.of(connection)), gate);
     }
 
     /** Performs the handshake of an accepted socket. The caller closes that socket, not the returned one. */
