@@ -8,6 +8,7 @@ import io.holdfast.client.lock.SharedLock;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * arguments   ADDRESSES NAME SESSIONS
- * prints      ready                     once all sessions hold their lock
+ * prints      ready                     once all sessions hold their lock, and have made each call
  *             state SESSION STATE       when the connection's state changes
  *             slow OPERATION MILLIS     an operation that took longer than 500 ms
  *             fault WHAT                an operation failed, or returned what it should not
@@ -62,20 +63,22 @@ public final class BystanderProgram {
                 .addListener((now, before) -> LoadProgram.print("state " + name + " " + now))
                 .connect();
         LockHandle held = client.lock("bystanders/" + name + "/held").acquire();
-        Thread thread = new Thread(() -> run(client, name, held), name);
-        thread.start();
+        SharedLock other = client.lock("bystanders/" + name + "/other");
+        SharedDict<String, Long> dict = client.dict("bystanders/" + name + "/dict", String.class, Long.class);
+        LongConsumer round = number -> {
+            timed("acquire", other::lock);
+            timed("release", other::unlock);
+            timed("put", () -> dict.guardedBy(held).put("key", number));
+            timed("get", () -> require(dict.get("key"), number));
+        };
+        round.accept(0); // a bystander sends nothing while it loads classes, which would look like a gap of the leader
+        new Thread(() -> repeat(name, round), name).start();
     }
 
-    private void run(HoldfastClient client, String name, LockHandle held) {
+    private static void repeat(String name, LongConsumer round) {
         try {
-            SharedLock other = client.lock("bystanders/" + name + "/other");
-            SharedDict<String, Long> dict = client.dict("bystanders/" + name + "/dict", String.class, Long.class);
-            for (long round = 1; ; round++) {
-                long number = round;
-                timed("acquire", other::lock);
-                timed("release", other::unlock);
-                timed("put", () -> dict.guardedBy(held).put("key", number));
-                timed("get", () -> require(dict.get("key"), number));
+            for (long number = 1; ; number++) {
+                round.accept(number);
                 TimeUnit.MILLISECONDS.sleep(PERIOD_MILLIS);
             }
         } catch (InterruptedException | RuntimeException e) {
