@@ -63,6 +63,9 @@ sessions:
   # an entry then outlives a failed client by up to a third of its TTL more (at most 5s), and a registration notices
   # within a minute instead of a second that another client has removed its entry.
   #rest-with-entries: false
+  # Lets Java clients use plain frames, which cost less than gRPC. Set it to false if a firewall passes the start of
+  # HTTP/2 on, but blocks other bytes after it.
+  #plain-frames: true
 
 # Limits that protect the memory of a node.
 limits:

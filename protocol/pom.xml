@@ -32,6 +32,12 @@
       <artifactId>grpc-api</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for the package plain. Nodes and the client have it anyway. -->
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>

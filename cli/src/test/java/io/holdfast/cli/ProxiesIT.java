@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +15,8 @@ import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.node.LocalNodes;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +45,7 @@ class ProxiesIT {
     private final List<Process> proxies = new ArrayList<>();
     private final String node = FreePorts.next().toString();
     private final String closed = FreePorts.next().toString();
+    private final String http = FreePorts.next().toString();
     private Path folder;
 
     @BeforeAll
@@ -54,7 +58,7 @@ class ProxiesIT {
                 nodes:
                   n1: {client: {listen: "%s", advertise: "%s"}, raft: "%s", http: "%s", data: "%s"}
                 """.formatted(
-                        node, closed, FreePorts.next(), FreePorts.next(), folder.resolve("data")));
+                        node, closed, FreePorts.next(), http, folder.resolve("data")));
         nodes.start(ConfigReader.read(file).forNode("n1"));
     }
 
@@ -92,6 +96,7 @@ class ProxiesIT {
     @ParameterizedTest
     @ValueSource(strings = {"nginx", "haproxy"})
     void settingsOfTheManual_passLargeValuesAndWatches(String proxy) throws Exception {
+        double before = plainStreams();
         try (HoldfastClient client = behind(proxy, settings -> settings).connect();
                 Watch<String, Object> watch =
                         client.<String, Object>dict(proxy).changes().watch()) {
@@ -99,6 +104,15 @@ class ProxiesIT {
 
             assertThat(client.dict(proxy).get("large")).isEqualTo(LARGE);
             assertThat(watch.take()).hasSize(1);
+            assertThat(plainStreams() > before).as("plain frames").isEqualTo(proxy.equals("haproxy"));
+        }
+    }
+
+    private double plainStreams() throws IOException {
+        try (InputStream page =
+                URI.create("http://" + http + "/metrics").toURL().openStream()) {
+            return Double.parseDouble(new String(page.readAllBytes(), UTF_8)
+                    .replaceAll("(?s).*\nholdfast_streams_plain_total (\\S+).*", "$1"));
         }
     }
 

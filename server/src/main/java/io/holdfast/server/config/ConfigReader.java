@@ -39,7 +39,8 @@ public final class ConfigReader {
             "metrics",
             "logging",
             "http-api");
-    private static final List<String> SESSIONS = List.of("ttl", "min-ttl", "max-ttl", "grace", "rest-with-entries");
+    private static final List<String> SESSIONS =
+            List.of("ttl", "min-ttl", "max-ttl", "grace", "rest-with-entries", "plain-frames");
     private static final List<String> LIMITS = Stream.concat(
                     Stream.of(
                             "value-bytes",
@@ -168,7 +169,13 @@ public final class ConfigReader {
         if (grace.compareTo(ttl) >= 0) {
             throw section.error("grace", "is not less than ttl; a session must end sooner if its connection is closed");
         }
-        return new NodeConfig.Sessions(ttl, minTtl, maxTtl, grace, section.flag("rest-with-entries", false));
+        return new NodeConfig.Sessions(
+                ttl,
+                minTtl,
+                maxTtl,
+                grace,
+                section.flag("rest-with-entries", false),
+                section.flag("plain-frames", true));
     }
 
     private static NodeConfig.Limits limits(Section section, MemoryBudget memory) {

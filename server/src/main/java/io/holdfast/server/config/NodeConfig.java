@@ -65,11 +65,18 @@ public record NodeConfig(
      * @param maxTtl maximum time to live
      * @param grace time for which a session without a connection is kept
      * @param restWithEntries whether a session with ephemeral entries may rest
+     * @param plainFrames whether the node accepts plain frames instead of gRPC for the streams of a session
      */
-    public record Sessions(Duration ttl, Duration minTtl, Duration maxTtl, Duration grace, boolean restWithEntries) {
-        /** Creates settings with which ephemeral entries prevent a rest. */
+    public record Sessions(
+            Duration ttl,
+            Duration minTtl,
+            Duration maxTtl,
+            Duration grace,
+            boolean restWithEntries,
+            boolean plainFrames) {
+        /** Creates settings with the defaults of the two flags. */
         public Sessions(Duration ttl, Duration minTtl, Duration maxTtl, Duration grace) {
-            this(ttl, minTtl, maxTtl, grace, false);
+            this(ttl, minTtl, maxTtl, grace, false, true);
         }
     }
 

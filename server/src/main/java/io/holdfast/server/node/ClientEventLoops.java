@@ -22,6 +22,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
 import io.holdfast.server.gateway.connection.ClientConnection;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.metrics.LimitMetrics;
+import io.holdfast.server.plain.PlainService;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
 import java.net.InetSocketAddress;
@@ -90,16 +91,16 @@ final class ClientEventLoops implements AutoCloseable {
         return epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
-    /** Sets these event loops in the builder of a server. */
-    NettyServerBuilder use(NettyServerBuilder builder) {
-        return builder.channelFactory(this::listeningChannel)
+    /** Sets these event loops in the builder of a server, which gets the connections that do not use plain frames. */
+    NettyServerBuilder use(NettyServerBuilder builder, Optional<PlainService> plain) {
+        return builder.channelFactory(() -> listeningChannel(plain))
                 // Set earlier, also for relays. gRPC would log a stack trace if its first write had closed the socket.
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving);
     }
 
-    private ServerChannel listeningChannel() {
+    private ServerChannel listeningChannel(Optional<PlainService> plain) {
         ServerChannel channel = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         // Gets each connection in place of gRPC, which would send its first frame before the client's first bytes.
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
@@ -110,7 +111,7 @@ final class ClientEventLoops implements AutoCloseable {
                 if (known == null) {
                     connection.unsafe().closeForcibly();
                 } else {
-                    begin(connection, known, context.pipeline().lastContext());
+                    begin(connection, known, context.pipeline().lastContext(), plain);
                 }
             }
         });
@@ -160,21 +161,25 @@ final class ClientEventLoops implements AutoCloseable {
     }
 
     /** @param grpc the handler of the listening channel that passes a connection to gRPC */
-    private void begin(Channel connection, ClientConnection known, ChannelHandlerContext grpc) {
+    private void begin(
+            Channel connection, ClientConnection known, ChannelHandlerContext grpc, Optional<PlainService> plain) {
         ChannelInboundHandler acceptor = (ChannelInboundHandler) grpc.handler();
         EventLoop loop = serving.next();
         known.runsOn(loop);
         connection.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         HandshakeQueue queue = handshakes.computeIfAbsent(loop, ClientEventLoops::handshakesOf);
-        connection.pipeline().addLast(new FirstBytes(relays, known, queue, () -> {
-            // These must come before gRPC: Netty skips a handler that was added after gRPC's for its first write.
-            tls.ifPresent(secure -> secure.accept(connection, "h2", known::verified));
-            connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
+        Runnable toGrpc = () -> {
             try {
                 acceptor.channelRead(grpc, connection);
             } catch (Exception e) {
                 close(connection);
             }
+        };
+        connection.pipeline().addLast(new FirstBytes(relays, known, queue, () -> {
+            // These must come before gRPC: Netty skips a handler that was added after gRPC's for its first write.
+            tls.ifPresent(secure -> secure.accept(connection, "h2", known::verified));
+            connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
+            plain.ifPresentOrElse(service -> service.accept(connection, toGrpc), toGrpc);
         }));
         ChannelFuture unused = loop.register(connection);
         Future<?> deadline = loop.schedule(() -> closeIfUnused(connection, known), HANDSHAKE_SECONDS, TimeUnit.SECONDS);

@@ -3,6 +3,7 @@ package io.holdfast.server.node;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -16,17 +17,24 @@ import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.gateway.connection.ConnectionReserve;
 import io.holdfast.server.gateway.stream.ClusterDirectory;
 import io.holdfast.server.gateway.stream.FatalErrors;
+import io.holdfast.server.gateway.stream.GatewayMetrics;
 import io.holdfast.server.http.HttpPort;
 import io.holdfast.server.metrics.LimitMetrics;
+import io.holdfast.server.metrics.LogLimit;
+import io.holdfast.server.plain.PlainService;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** gRPC server of a node, with the limits of its connections. */
+/** Port of a node for gRPC and plain frames, with the limits of its connections. */
 final class ClientPort implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
+
     /**
      * Maximum number of concurrent calls of one connection. gRPC keeps a call that has ended until the client has read
      * its last frames, so calls of a client that reads nothing would accumulate.
@@ -40,8 +48,8 @@ final class ClientPort implements AutoCloseable {
     private static final int IDLE_MINUTES = 5;
 
     /** Logger with which gRPC reports each malformed message with a stack trace. Any caller could flood the log so. */
-    private static final Logger CALL_FAILURES =
-            Logger.getLogger("io.grpc.internal.SerializeReentrantCallsDirectExecutor");
+    private static final java.util.logging.Logger CALL_FAILURES =
+            java.util.logging.Logger.getLogger("io.grpc.internal.SerializeReentrantCallsDirectExecutor");
 
     static {
         CALL_FAILURES.setFilter(event -> {
@@ -52,12 +60,18 @@ final class ClientPort implements AutoCloseable {
     }
 
     private final Endpoint address;
+    private final boolean allowsPlainFrames;
+    private final GatewayMetrics gateway;
+    private final LogLimit failures = new LogLimit();
     private final CallGuard guard;
     private final ClientConnections connections;
     private final ClientEventLoops eventLoops;
     private @Nullable Server server;
 
-    ClientPort(NodeConfig config, NodeSecurity security, ClusterDirectory directory, LimitMetrics metrics) {
+    ClientPort(NodeConfig config, NodeSecurity security, ClusterDirectory directory, GatewayMetrics gateway) {
+        LimitMetrics metrics = gateway.limits();
+        this.gateway = gateway;
+        this.allowsPlainFrames = config.sessions().plainFrames();
         this.address = config.self().client();
         this.guard = security.guard();
         int sockets = FileDescriptors.connections(config.limits().counts().connections());
@@ -75,9 +89,18 @@ final class ClientPort implements AutoCloseable {
                 security.tls().client());
     }
 
-    void open(List<ServerServiceDefinition> services) throws IOException {
+    /** Serves the sessions over both transports, and the other services over gRPC. */
+    void open(ServerServiceDefinition sessions, List<ServerServiceDefinition> services) throws IOException {
+        PlainService plain = new PlainService(
+                ServerInterceptors.intercept(sessions, guard, connections),
+                MAX_MESSAGE_BYTES,
+                MAX_HEADER_BYTES,
+                gateway::plainFramesChosen,
+                this::streamFailed);
         server = eventLoops
-                .use(NettyServerBuilder.forAddress(address.resolve()))
+                .use(
+                        NettyServerBuilder.forAddress(address.resolve()),
+                        allowsPlainFrames ? Optional.of(plain) : Optional.empty())
                 .directExecutor()
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxInboundMetadataSize(MAX_HEADER_BYTES)
@@ -88,9 +111,18 @@ final class ClientPort implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .intercept(guard)
                 .intercept(connections) // runs first
+                .addService(sessions)
                 .addServices(services)
                 .build()
                 .start();
+    }
+
+    private void streamFailed(Throwable cause) {
+        FatalErrors.report(cause);
+        gateway.streamFailed();
+        if (failures.admits(cause.getClass().getName())) {
+            LOG.warn("stream failed", cause);
+        }
     }
 
     /** Returns the HTTP API for its port. Its connections count for the limits of this one. */

@@ -111,7 +111,7 @@ public final class Node implements AutoCloseable {
         this.memberDisks = new MemberDisks(config.self().name(), disk, this::pollMembers, System::nanoTime);
         this.watches = new Watches(config, new WatchedView(folder, security.policy(), raft), security.audit(), metrics);
         this.view = new NodeView(config, folder, disk, security.policy(), raft, watches::count);
-        this.clients = new ClientPort(config, security, view, gatewayMetrics.limits());
+        this.clients = new ClientPort(config, security, view, gatewayMetrics);
         GatewaySecurity checks = new GatewaySecurity(security.authenticator(), security.audit(), raft::nameForRights);
         this.gateway = new Gateway(config, view, gatewayMetrics, memberDisks::lowDisk, checks);
         this.changes = new MemberChanges(config, peers, gateway.leadership()::version);
@@ -165,7 +165,6 @@ public final class Node implements AutoCloseable {
         }
         NodeOperations operations = new NodeOperations(config, view, gateway, changes, disk, memberDisks, security);
         List<ServerServiceDefinition> services = new ArrayList<>(grpcHealth.services());
-        services.add(gateway.service().bindService());
         services.add(watches.service(CallGuard::login));
         if (!config.raft().disposable()) {
             api = new HttpApi(config, security, view, gateway, watches, metrics);
@@ -174,7 +173,7 @@ public final class Node implements AutoCloseable {
         services.add(new AdminService(config, view, gateway, peers, changes, operations, gatewayMetrics.limits())
                 .bindService());
         try {
-            clients.open(services);
+            clients.open(gateway.service().bindService(), services);
         } catch (IOException e) {
             throw portInUse("client", self.client().toString(), e);
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.warmup;
 
-import io.grpc.ManagedChannel;
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.Endpoint;
@@ -14,6 +13,8 @@ import io.holdfast.server.tls.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Leader and follower in this process that share no state with its node. Their ports are on loopback, and require a
@@ -75,21 +77,33 @@ final class ScratchCluster implements AutoCloseable {
         }
     }
 
-    /** Returns a new channel to the leader; empty if there is none. */
-    Optional<ManagedChannel> connect() throws IOException {
+    /** Returns a new stream to the leader; empty if there is none, or it does not answer. */
+    Optional<ScratchStream> connect(boolean isGrpc) throws IOException {
         for (MemberConfig member : config.members()) {
             var failure = nodes.failure(member.name());
             if (failure.isPresent()) {
                 throw new IOException(failure.get().reason());
             }
         }
-        return nodes.serving().stream().findFirst().map(name -> {
-            AdminLogin login = new AdminLogin(config.security().tls("client").map(tls -> tls.settings(name)), "");
-            return login.channel(config.requireMember(name).client(), login.context())
-                    .proxyDetector(address -> null)
+        return nodes.serving().stream().findFirst().flatMap(name -> connect(name, isGrpc));
+    }
+
+    private Optional<ScratchStream> connect(String node, boolean isGrpc) {
+        AdminLogin login = new AdminLogin(config.security().tls("client").map(tls -> tls.settings(node)), "");
+        Endpoint address = config.requireMember(node).client();
+        if (isGrpc) {
+            return Optional.of(new GrpcStream(login.channel(address, login.context())
+                    .proxyDetector(target -> null)
                     .directExecutor()
-                    .build();
-        });
+                    .build()));
+        }
+        SSLSocketFactory tls = login.context().orElseThrow().jdk().getSocketFactory();
+        try {
+            Socket socket = SocketChannel.open(address.resolve()).socket(); // unlike a Socket, it uses no proxy
+            return Optional.of(new PlainStream(tls.createSocket(socket, HOST, address.port(), true)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

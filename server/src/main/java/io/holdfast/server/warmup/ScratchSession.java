@@ -2,8 +2,6 @@
 package io.holdfast.server.warmup;
 
 import com.google.protobuf.ByteString;
-import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
 import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Command;
@@ -30,33 +28,24 @@ import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Requests;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.ServerFrame;
-import io.holdfast.protocol.v1.SessionsGrpc;
 import io.holdfast.protocol.v1.Value;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * Session that makes the most common calls. The Java client would load and compile a second copy of gRPC. One thread
  * uses it. A method throws {@link IOException} if the stream ends or is too slow.
  */
-final class ScratchSession implements StreamObserver<ServerFrame>, AutoCloseable {
-    private static final long PATIENCE_SECONDS = 5;
+final class ScratchSession {
     private static final int KEYS = 20_000;
     private static final int BATCH = 8;
     private static final Value VALUE =
             Value.newBuilder().setBinary(ByteString.copyFrom(new byte[32])).build();
 
-    private final ManagedChannel channel;
-    private final StreamObserver<ClientFrame> out;
-    /** Answers to the one frame in flight. */
-    private final BlockingQueue<ServerFrame> in = new LinkedBlockingQueue<>();
-
+    private final ScratchStream stream;
     private final List<Long> unacknowledged = new ArrayList<>();
     private long sequence;
     private long rounds;
@@ -64,14 +53,13 @@ final class ScratchSession implements StreamObserver<ServerFrame>, AutoCloseable
     private long lock;
     private long queue;
 
-    ScratchSession(ManagedChannel channel) {
-        this.channel = channel;
-        this.out = SessionsGrpc.newStub(channel).connect(this);
+    ScratchSession(ScratchStream stream) {
+        this.stream = stream;
     }
 
     /** Opens the session and its objects. */
     void open() throws IOException, InterruptedException {
-        out.onNext(ClientFrame.newBuilder()
+        stream.send(ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).setAcknowledgesAtOnce(true))
                 .build());
         receive();
@@ -89,7 +77,7 @@ final class ScratchSession implements StreamObserver<ServerFrame>, AutoCloseable
     /** Causes six log entries, and a quorum check. */
     void round() throws IOException, InterruptedException {
         rounds++;
-        out.onNext(ClientFrame.newBuilder()
+        stream.send(ClientFrame.newBuilder()
                 .setKeepAlive(KeepAlive.newBuilder().setNonce(rounds))
                 .build());
         call(put());
@@ -135,7 +123,7 @@ final class ScratchSession implements StreamObserver<ServerFrame>, AutoCloseable
 
     /** Sends the requests in one frame, waits for all results, and returns the last reply. */
     private Reply exchange(List<Request> requests) throws IOException, InterruptedException {
-        out.onNext(ClientFrame.newBuilder()
+        stream.send(ClientFrame.newBuilder()
                 .setRequests(Requests.newBuilder().addAllRequests(requests))
                 .build());
         Reply last = Reply.getDefaultInstance();
@@ -155,30 +143,10 @@ final class ScratchSession implements StreamObserver<ServerFrame>, AutoCloseable
     }
 
     private ServerFrame receive() throws IOException, InterruptedException {
-        ServerFrame frame = in.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        if (frame == null || !(frame.hasResults() || frame.hasKeepAlive() || frame.hasWelcome())) {
-            throw new IOException("the stream has ended or timed out");
+        ServerFrame frame = stream.receive();
+        if (!(frame.hasResults() || frame.hasKeepAlive() || frame.hasWelcome())) {
+            throw new IOException("the stream has ended");
         }
         return frame;
-    }
-
-    @Override
-    public void onNext(ServerFrame frame) {
-        in.add(frame);
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        onCompleted();
-    }
-
-    @Override
-    public void onCompleted() {
-        in.add(ServerFrame.getDefaultInstance());
-    }
-
-    @Override
-    public void close() {
-        channel.shutdownNow();
     }
 }

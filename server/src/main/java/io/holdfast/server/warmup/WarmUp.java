@@ -2,7 +2,6 @@
 package io.holdfast.server.warmup;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.grpc.ManagedChannel;
 import io.holdfast.server.config.ConfigException;
 import io.holdfast.server.config.MemoryBudget;
 import io.holdfast.server.config.NodeConfig;
@@ -42,6 +41,9 @@ public final class WarmUp implements AutoCloseable {
 
     /** Rounds for the thresholds in {@code conf/jvm.options}. They write about 5 MiB to each log. */
     private static final int ROUNDS = 4_000;
+
+    /** Rounds of one session. Each fourth session uses gRPC, and the others plain frames. */
+    static final int ROUNDS_PER_SESSION = 100;
 
     private static final long SPARE_DISK_BYTES = 256L << 20;
     private static final long SPARE_DESCRIPTORS = 2_048;
@@ -114,23 +116,27 @@ public final class WarmUp implements AutoCloseable {
         try (ScratchCluster cluster = new ScratchCluster(folder, MARK)) {
             cluster.start();
             while (rounds < maxRounds && awaitTurn(pace)) {
-                Thread.sleep(POLL_MILLIS);
-                Optional<ManagedChannel> leader = cluster.connect();
-                if (leader.isPresent()) {
-                    runSession(leader.get(), pace, maxRounds);
+                int session = rounds / ROUNDS_PER_SESSION;
+                Optional<ScratchStream> leader = cluster.connect(/* isGrpc= */ session % 4 == 1);
+                int end = Math.min(maxRounds, (session + 1) * ROUNDS_PER_SESSION);
+                if (leader.isEmpty() || !runSession(leader.get(), pace, end)) {
+                    Thread.sleep(POLL_MILLIS);
                 }
             }
         }
     }
 
-    private void runSession(ManagedChannel leader, WarmUpPace pace, int maxRounds) throws InterruptedException {
-        try (ScratchSession session = new ScratchSession(leader)) {
+    /** Returns false if the stream has failed. On a busy machine, the scratch cluster may lose its leader. */
+    private boolean runSession(ScratchStream leader, WarmUpPace pace, int end) throws InterruptedException {
+        try (leader) {
+            ScratchSession session = new ScratchSession(leader);
             session.open();
-            for (; rounds < maxRounds && awaitTurn(pace); rounds++) {
+            for (; rounds < end && awaitTurn(pace); rounds++) {
                 session.round();
             }
+            return true;
         } catch (IOException e) {
-            // On a busy machine, the scratch cluster may lose its leader. The caller opens another session.
+            return false;
         }
     }
 

@@ -74,7 +74,7 @@ record BrokenConfiguration(String node, String replaced, String by, String messa
                                 ~ insecure: yep         ~ FILE:6: insecure: 'yep' is not a flag; write true or false
 
                                 ~ sessions: 10s         ~ FILE:6: sessions: must be a group of keys, but is '10s'
-                                ~ sessions: {tll: 10s}  ~ FILE:6: sessions.tll: unknown key; the known keys are ttl, min-ttl, max-ttl, grace, rest-with-entries
+                                ~ sessions: {tll: 10s}  ~ FILE:6: sessions.tll: unknown key; the known keys are ttl, min-ttl, max-ttl, grace, rest-with-entries, plain-frames
                                 ~ sessions:\\n  ttl: 10  ~ FILE:7: sessions.ttl: '10' is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s
                                 ~ sessions: {ttl: -1s}  ~ FILE:6: sessions.ttl: '-1s' is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s
                                 ~ sessions: {ttl: 999999999999999h} ~ FILE:6: sessions.ttl: '999999999999999h' is not a duration; write numbers with ms, s, m, h or d, as in 1.5s or 1m30s

@@ -64,7 +64,9 @@ class RelaysTest {
                 new ClientConnections(SecurityConfig.Quotas.NONE, new ConnectionReserve(100, 0), metrics, () -> false),
                 new Relays(config, () -> members, names, SOCKETS, metrics),
                 Optional.empty());
-        server = loops.use(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+        server = loops.use(
+                        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                        Optional.empty())
                 .build()
                 .start();
     }

@@ -44,8 +44,10 @@ class WarmUpTest {
     void warmUp_runsItsRounds_andLeavesNothing() throws IOException {
         System.gc(); // the garbage of other tests must not look like a full heap
 
-        assertThat(new WarmUp(config(Map.of()), () -> true, () -> 0).run(LONG, 3))
-                .isEqualTo(3);
+        int rounds = WarmUp.ROUNDS_PER_SESSION + 3; // over both transports
+
+        assertThat(new WarmUp(config(Map.of()), () -> true, () -> 0).run(LONG, rounds))
+                .isEqualTo(rounds);
 
         assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
         await().atMost(LONG)

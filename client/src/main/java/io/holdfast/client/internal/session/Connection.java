@@ -28,9 +28,9 @@ import java.util.function.LongSupplier;
 /** The stream of a session to one node. */
 final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     /**
-     * Maximum number of unsent bytes in the transport with which a new frame is started. gRPC counts bytes until they
-     * are in the socket's buffer, including those that wait for flow control. The limit is large enough to keep the
-     * socket busy, and small enough to bound the delay of later messages.
+     * Maximum number of unsent bytes in the transport with which a new frame is started. Bytes count until they are in
+     * the socket's buffer, including those that wait for flow control. The limit is large enough to keep the socket
+     * busy, and small enough to bound the delay of later messages.
      */
     private static final int READY_BYTES = 256 << 10;
 
@@ -74,7 +74,6 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
             Session session,
             Events events,
             LongSupplier nanoTime) {
-        super(channels.open(route, progress));
         this.channels = channels;
         this.route = route;
         this.progress = progress;
@@ -86,7 +85,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     }
 
     /**
-     * Opens a stream over its own channel and sends {@code Hello}.
+     * Opens a stream over its own connection and sends {@code Hello}.
      *
      * @throws IllegalArgumentException if the address is invalid
      */
@@ -95,7 +94,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         Connection connection =
                 new Connection(route, channels, new ConnectProgress(nanoTime), session, events, nanoTime);
         try {
-            SessionsGrpc.newStub(connection.channel())
+            SessionsGrpc.newStub(channels.forStreams(route, connection.progress))
                     .withOnReadyThreshold(READY_BYTES)
                     .connect(connection);
             connection.sendMessage(ClientFrame.newBuilder().setHello(hello).build());

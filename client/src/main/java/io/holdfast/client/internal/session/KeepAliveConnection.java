@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.NodeStream;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
@@ -30,15 +30,13 @@ final class KeepAliveConnection extends NodeStream<SessionKeepAlive, KeepAliveAn
     private volatile long unansweredSince = NONE;
     private boolean introduced;
 
-    private KeepAliveConnection(ManagedChannel channel, SessionKey key, Events events) {
-        super(channel);
+    private KeepAliveConnection(SessionKey key, Events events) {
         this.key = key;
         this.events = events;
     }
 
-    /** Opens a stream. The channel is shut down with the stream. */
-    static KeepAliveConnection open(ManagedChannel channel, SessionKey key, Events events) {
-        KeepAliveConnection stream = new KeepAliveConnection(channel, key, events);
+    static KeepAliveConnection open(Channel channel, SessionKey key, Events events) {
+        KeepAliveConnection stream = new KeepAliveConnection(key, events);
         SessionsGrpc.newStub(channel).keepAlive(stream);
         return stream;
     }

@@ -3,6 +3,7 @@ package io.holdfast.client.internal.session;
 
 import io.grpc.Status;
 import io.holdfast.client.internal.transport.Channels;
+import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Notice;
@@ -177,7 +178,7 @@ final class KeepAliveSender {
         }
         try {
             Route route = triesRelay ? keeper.routes().toLeader() : to.route();
-            stream = KeepAliveConnection.open(channels.open(route), key, new Posted(to));
+            stream = KeepAliveConnection.open(channels.forStreams(route, new ConnectProgress()), key, new Posted(to));
         } catch (IllegalArgumentException e) { // the leader's address is not usable, for example with credentials
             if (!triesRelay) {
                 throw e;

@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.stub.MetadataUtils;
 import io.holdfast.protocol.text.TextInput;
 import io.holdfast.tls.TlsContext;
@@ -17,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** TLS and credentials of the channels of a client. Thread-safe. */
@@ -129,6 +133,18 @@ public final class ChannelSecurity {
         }
         tls.refresh();
         return channel.sslContext(tls.forChannel());
+    }
+
+    /** Adds TLS to a connection without gRPC, if it is configured. It reads the files that have changed. */
+    void secure(Channel connection, NodeAddress node) {
+        if (tls != null) {
+            tls.refresh();
+            SSLEngine engine = tls.forChannel().newEngine(connection.alloc(), node.host(), node.port());
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            engine.setSSLParameters(parameters);
+            connection.pipeline().addLast(new SslHandler(engine));
+        }
     }
 
     /** Returns why a connection or call has failed, as the end of a sentence that begins with the address. */

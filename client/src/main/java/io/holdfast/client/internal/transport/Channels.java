@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transport;
 
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 
@@ -18,6 +19,14 @@ public interface Channels extends AutoCloseable {
     default ManagedChannel open(Route route) {
         return open(route, new ConnectProgress());
     }
+
+    /**
+     * Creates a channel for the streams of a session. Each call has its own connection, which ends with it.
+     *
+     * @param progress receives the progress of each connection
+     * @throws IllegalArgumentException if an address is invalid
+     */
+    Channel forStreams(Route route, ConnectProgress progress);
 
     /**
      * Runs a task after the transport has written the messages that the calling thread has sent. The task must not

@@ -54,6 +54,11 @@ public final class ConnectFailure {
                 + "); or only one of the two ends uses TLS";
     }
 
+    /** Returns the status of a stream whose connection has failed. */
+    static Status statusOf(Throwable cause) {
+        return Status.UNAVAILABLE.withDescription("The connection failed").withCause(cause);
+    }
+
     /** Returns the status on one line, without a stack trace. */
     public static String detail(Status status) {
         Throwable cause = rootOf(status.getCause());

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transport;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.buffer.PooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFactory;
@@ -20,8 +25,10 @@ import io.grpc.netty.shaded.io.netty.handler.proxy.HttpProxyHandler;
 import io.holdfast.client.internal.concurrent.ClientThreads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates channels that share one event loop of the client. So no other code of the process, including other
@@ -37,7 +44,7 @@ public final class NettyChannels implements Channels {
      */
     private static final long PROBE_SECONDS = 10;
     /** Maximum size of a received message. It is large, because the server limits the size of its answers. */
-    private static final int MOST_INBOUND_BYTES = 256 << 20;
+    static final int MOST_INBOUND_BYTES = 256 << 20;
 
     private static final long CLOSE_SECONDS = 1;
 
@@ -47,6 +54,14 @@ public final class NettyChannels implements Channels {
      */
     private static final ByteBufAllocator BUFFERS = new UnpooledByteBufAllocator(true, true);
 
+    /**
+     * Allocator for plain frames, which only event loops encode. It has one arena of each kind, chunks of 256 KiB, and no
+     * caches in threads.
+     */
+    private static final ByteBufAllocator PLAIN_BUFFERS =
+            new PooledByteBufAllocator(true, 1, 1, 8 << 10, 5, 0, 0, false);
+
+    private final DeclinedRoutes declined = new DeclinedRoutes();
     private final ClientThreads threads = new ClientThreads(null);
     private final EventLoop loop;
     private final ChannelFactory<? extends Channel> sockets;
@@ -86,6 +101,15 @@ public final class NettyChannels implements Channels {
 
     @Override
     public ManagedChannel open(Route route, ConnectProgress progress) {
+        return grpc(route, progress).intercept(observers).build();
+    }
+
+    @Override
+    public io.grpc.Channel forStreams(Route route, ConnectProgress progress) {
+        return ClientInterceptors.intercept(new StreamChannel(route, progress), observers);
+    }
+
+    private NettyChannelBuilder grpc(Route route, ConnectProgress progress) {
         NodeAddress node = NodeAddress.parse(route.address());
         NodeAddress entry = NodeAddress.parse(route.entry());
         // Unresolved, so that ConnectHandler resolves the name instead of gRPC.
@@ -101,14 +125,74 @@ public final class NettyChannels implements Channels {
                 .keepAliveTimeout(2 * PROBE_SECONDS, TimeUnit.SECONDS)
                 .directExecutor()
                 .disableRetry()
-                .intercept(observers)
-                .maxInboundMessageSize(MOST_INBOUND_BYTES)
-                .build();
+                .maxInboundMessageSize(MOST_INBOUND_BYTES);
+    }
+
+    private final class StreamChannel extends io.grpc.Channel implements StreamCall.Transports {
+        private final Route route;
+        private final ConnectProgress progress;
+        private final NodeAddress node;
+        private final NodeAddress entry;
+        private final String authorization;
+
+        StreamChannel(Route route, ConnectProgress progress) {
+            this.route = route;
+            this.progress = progress;
+            this.node = NodeAddress.parse(route.address());
+            this.entry = NodeAddress.parse(route.entry());
+            this.authorization = Objects.requireNonNullElse(security.authorizationFor(node), "");
+        }
+
+        @Override
+        public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+            return new StreamCall<>(method, options, authorization, loop, this);
+        }
+
+        @Override
+        public String authority() {
+            return route.address();
+        }
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // a failed registration fails the connect
+        public @Nullable Channel connect(PlainOffer offer) {
+            if (declined.contains(route, System.nanoTime())) {
+                return null;
+            }
+            Channel socket = connection(entry, route.isRelayed(), progress);
+            loop.register(socket);
+            try {
+                socket.config().setAllocator(PLAIN_BUFFERS).setConnectTimeoutMillis(CONNECT_TIMEOUT_MILLIS);
+                socket.config().setOption(ChannelOption.TCP_NODELAY, true);
+                security.secure(socket, node);
+                socket.pipeline().addLast(offer);
+            } catch (RuntimeException e) {
+                socket.close();
+                throw e;
+            }
+            socket.connect(InetSocketAddress.createUnresolved(node.host(), node.port()))
+                    .addListener(result -> {
+                        if (!result.isSuccess()) {
+                            offer.fail(socket, result.cause());
+                        }
+                    });
+            return socket;
+        }
+
+        @Override
+        public void declined() {
+            declined.add(route, System.nanoTime());
+        }
+
+        @Override
+        public ManagedChannel openGrpc() {
+            return grpc(route, progress).build();
+        }
     }
 
     /**
-     * Relies on gRPC, which writes messages on the event loop, and on the event loop, which runs its tasks in their
-     * order.
+     * Relies on both transports, which write messages on the event loop, and on the event loop, which runs its tasks
+     * in their order.
      */
     @Override
     public void afterSending(Runnable task) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transport;
 
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -9,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bidirectional gRPC stream to one node over its own channel. The channel is shut down with the stream. A subclass
- * gets at most one end event, and no event after it.
+ * A bidirectional stream to one node, over a channel of {@link Channels#forStreams}. A subclass gets at most one end
+ * event, and no event after it.
  *
  * <p>Only one thread at a time may send, because streams of gRPC are not thread-safe. All other methods are
  * thread-safe.
@@ -19,18 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the messages from the node
  */
 public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
-    private final ManagedChannel channel;
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicBoolean released = new AtomicBoolean();
     private @Nullable ClientCallStreamObserver<Q> out;
-
-    protected NodeStream(ManagedChannel channel) {
-        this.channel = channel;
-    }
-
-    protected final ManagedChannel channel() {
-        return channel;
-    }
 
     /** Handles the readiness of the transport to send. Runs on the transport's thread and must not block. */
     protected abstract void becameReady();
@@ -89,7 +79,6 @@ public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
         if (stream != null) {
             stream.cancel(why, null);
         }
-        channel.shutdownNow();
     }
 
     @Override

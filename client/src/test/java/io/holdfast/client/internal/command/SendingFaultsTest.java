@@ -4,6 +4,7 @@ package io.holdfast.client.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ManagedChannel;
@@ -54,7 +55,12 @@ class SendingFaultsTest {
 
         @Override
         public ManagedChannel open(Route route, ConnectProgress progress) {
-            return new FaultyChannel(channels.open(route, progress));
+            return channels.open(route, progress);
+        }
+
+        @Override
+        public Channel forStreams(Route route, ConnectProgress progress) {
+            return new FaultyChannel(channels.forStreams(route, progress));
         }
 
         @Override
@@ -68,10 +74,10 @@ class SendingFaultsTest {
         }
     }
 
-    private final class FaultyChannel extends ManagedChannel {
-        private final ManagedChannel channel;
+    private final class FaultyChannel extends Channel {
+        private final Channel channel;
 
-        FaultyChannel(ManagedChannel channel) {
+        FaultyChannel(Channel channel) {
             this.channel = channel;
         }
 
@@ -95,33 +101,6 @@ class SendingFaultsTest {
         @Override
         public String authority() {
             return channel.authority();
-        }
-
-        @Override
-        public ManagedChannel shutdown() {
-            channel.shutdown();
-            return this;
-        }
-
-        @Override
-        public ManagedChannel shutdownNow() {
-            channel.shutdownNow();
-            return this;
-        }
-
-        @Override
-        public boolean isShutdown() {
-            return channel.isShutdown();
-        }
-
-        @Override
-        public boolean isTerminated() {
-            return channel.isTerminated();
-        }
-
-        @Override
-        public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-            return channel.awaitTermination(timeout, unit);
         }
     }
 

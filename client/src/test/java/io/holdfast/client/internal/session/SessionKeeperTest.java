@@ -24,6 +24,11 @@ class SessionKeeperTest {
             }
 
             @Override
+            public ManagedChannel forStreams(Route route, ConnectProgress progress) {
+                return open(route, progress);
+            }
+
+            @Override
             public void close() {}
         };
         SessionOptions options = new SessionOptions(

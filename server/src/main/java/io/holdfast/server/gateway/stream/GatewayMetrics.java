@@ -19,6 +19,7 @@ public final class GatewayMetrics {
 
     private final Counter slowStreams;
     private final Counter failedStreams;
+    private final Counter plainStreams;
     private final MeterRegistry registry;
 
     public GatewayMetrics(MeterRegistry registry) {
@@ -29,6 +30,9 @@ public final class GatewayMetrics {
                 .register(registry);
         failedStreams = Counter.builder("holdfast.streams.failed")
                 .description("Streams that were ended because a frame could not be sent")
+                .register(registry);
+        plainStreams = Counter.builder("holdfast.streams.plain")
+                .description("Connections that have chosen plain frames instead of gRPC")
                 .register(registry);
         requests = new RequestMetrics(registry);
         opened = sessionCounter(registry, "opened", "Sessions that this node has opened as the leader");
@@ -86,7 +90,11 @@ public final class GatewayMetrics {
         limits.refused(limit);
     }
 
-    void streamFailed() {
+    public void plainFramesChosen() {
+        plainStreams.increment();
+    }
+
+    public void streamFailed() {
         failedStreams.increment();
     }
 }
