@@ -65,6 +65,12 @@ public final class RocksStore implements Store {
      */
     private static final long BLOCK_BYTES = 16L << 10;
 
+    /**
+     * Number of new tables from which RocksDB merges them into the next level, twice its default. Each local snapshot
+     * adds a small table, and each merge rewrites that whole level. More tables would slow down reads.
+     */
+    private static final int TABLES_PER_MERGE = 8;
+
     private static final int FILES_OF_A_CHECKPOINT = 16;
     /** Upper bound on the header of a write batch, and on that of each of its records. */
     private static final int BATCH_OVERHEAD_BYTES = 12;
@@ -103,6 +109,8 @@ public final class RocksStore implements Store {
                 .setMaxOpenFiles(512)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(4L << 20)
+                .setLevel0FileNumCompactionTrigger(TABLES_PER_MERGE)
+                .setMaxBytesForLevelBase(MEMTABLES * memory.memtableBytes()) // full tables are merged sooner
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setTableFormatConfig(new BlockBasedTableConfig()
