@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class SessionLeases {
     private static final Logger LOG = LoggerFactory.getLogger(SessionLeases.class);
 
+    private static final long MAX_RESTING_DELAY_NANOS = 100_000_000;
+
     private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
     private final long graceNanos;
 
@@ -141,6 +143,14 @@ public final class SessionLeases {
     public long beginRest(SessionId session, long now) {
         SessionLease lease = leases.get(session);
         return lease == null ? 0 : lease.beginRest(graceNanos, now);
+    }
+
+    /**
+     * Returns how long the keep-alive of a resting session may wait for others, to share their quorum check. It is
+     * well below the timers that clients derive from the grace period.
+     */
+    public long restingDelayNanos() {
+        return Math.min(MAX_RESTING_DELAY_NANOS, graceNanos / 20);
     }
 
     /** Ends the rest of a session, if it has one, because a request may give it a hold. */

@@ -23,7 +23,7 @@ public final class Confirmations {
 
     private static final long STEP_MILLIS = 100;
 
-    /** Has the keep-alives of the last 100 ms, and those that wait for a batch. Their streams bound these. */
+    /** Has the keep-alives of the last 200 ms, and those that wait for a batch. Their streams bound these. */
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
     private final LongSupplier nanoTime;
@@ -34,7 +34,9 @@ public final class Confirmations {
     private volatile long recentNanos;
 
     private final class Waiting {
-        final long since = nanoTime.getAsLong();
+        /** Time from which it needs a confirmation. */
+        final long since;
+
         final AtomicBoolean isDone = new AtomicBoolean();
         final LeaderTerm term;
         final Runnable action;
@@ -42,14 +44,15 @@ public final class Confirmations {
         BooleanSupplier isAbandoned = () -> false;
         Runnable leaveBatcher = () -> {};
 
-        Waiting(LeaderTerm term, Runnable action) {
+        Waiting(LeaderTerm term, long delayNanos, Runnable action) {
+            this.since = nanoTime.getAsLong() + delayNanos;
             this.term = term;
             this.action = action;
         }
 
         void confirm() {
             if (isDone.compareAndSet(false, true)) {
-                longestNanos.accumulateAndGet(nanoTime.getAsLong() - since, Math::max);
+                longestNanos.accumulateAndGet(Math.max(0, nanoTime.getAsLong() - since), Math::max);
                 action.run();
             }
         }
@@ -75,7 +78,7 @@ public final class Confirmations {
      * @return the callback for the next batch
      */
     public Runnable add(LeaderTerm term, Runnable action) {
-        Waiting added = new Waiting(term, action);
+        Waiting added = new Waiting(term, 0, action);
         waiting.add(added);
         return added::confirm;
     }
@@ -83,9 +86,12 @@ public final class Confirmations {
     /**
      * Adds such an action, and passes its callback to the batcher. The callback leaves the batcher at the first tick
      * after a round has confirmed it or its stream has closed, so callbacks do not pile up while no batch commits.
+     *
+     * @param delayNanos the time for which it begins no round, so that more keep-alives share one
      */
-    public void add(LeaderTerm term, Batcher batcher, BooleanSupplier isStreamClosed, Runnable action) {
-        Waiting added = new Waiting(term, action);
+    public void add(
+            LeaderTerm term, Batcher batcher, long delayNanos, BooleanSupplier isStreamClosed, Runnable action) {
+        Waiting added = new Waiting(term, delayNanos, action);
         GatewayRequest.CommitCallback callback = new GatewayRequest.CommitCallback(added::confirm);
         added.isAbandoned = isStreamClosed;
         added.leaveBatcher = () -> batcher.remove(callback);
@@ -117,14 +123,22 @@ public final class Confirmations {
             recentNanos = (3 * recentNanos + longest) / 4; // a single pause must not delay the next failover for long
         }
         waiting.removeIf(each -> each.retire() || each.term.term() != term.term());
-        Waiting first = waiting.peek();
-        if (first != null && round.isDone() && nanoTime.getAsLong() - first.since >= patienceNanos) {
+        if (round.isDone() && isAnyDue(nanoTime.getAsLong() - patienceNanos)) {
             // The list comes first, because a round confirms only the keep-alives that arrived before it began.
             List<Waiting> earlier = waiting.stream()
                     .filter(each -> each.term.term() == term.term())
                     .toList();
             round = term.log().confirmTerm().thenRun(() -> earlier.forEach(Waiting::confirm));
         }
+    }
+
+    private boolean isAnyDue(long time) {
+        for (Waiting each : waiting) {
+            if (time - each.since >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Drops the keep-alives that wait, because their streams end. */

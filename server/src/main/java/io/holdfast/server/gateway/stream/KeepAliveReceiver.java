@@ -53,6 +53,11 @@ final class KeepAliveReceiver {
             return false;
         }
 
+        /** Returns whether its keep-alives only continue a rest. */
+        default boolean isResting() {
+            return false;
+        }
+
         /** Answers a confirmed keep-alive. It must not block. */
         void answer(long nonce);
     }
@@ -137,7 +142,8 @@ final class KeepAliveReceiver {
     void arrived(LeaderTerm now, SessionId session, Source source, long nonce) {
         if (now.leases().renew(session, System.nanoTime())
                 && source.unanswered().tryAcquire()) {
-            confirmations.add(now, batcher, source::isClosed, () -> {
+            long delay = source.isResting() ? now.leases().restingDelayNanos() : 0;
+            confirmations.add(now, batcher, delay, source::isClosed, () -> {
                 source.unanswered().release();
                 confirmed(now, session, source, nonce);
             });

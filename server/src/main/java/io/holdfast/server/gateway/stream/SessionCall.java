@@ -151,6 +151,12 @@ final class SessionCall implements StreamObserver<ClientFrame>, KeepAliveReceive
     }
 
     @Override
+    public boolean isResting() {
+        StreamRest current = rest;
+        return current != null && current.continues();
+    }
+
+    @Override
     public void answer(long nonce) {
         StreamRest current = rest;
         stream.answerKeepAlive(nonce, current == null || isClosed() ? 0 : current.grant());

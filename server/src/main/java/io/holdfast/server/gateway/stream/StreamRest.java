@@ -21,6 +21,7 @@ final class StreamRest {
     private final SessionLeases leases;
     private volatile boolean isIdle;
     private boolean isWanted;
+    private int grantedMillis;
     private long requested;
 
     StreamRest(SessionId session, SessionLeases leases) {
@@ -49,10 +50,16 @@ final class StreamRest {
                 null));
     }
 
+    /** Returns whether the latest frame requests a further rest. */
+    synchronized boolean continues() {
+        return isWanted && grantedMillis > 0;
+    }
+
     /** Begins a rest if the session may have one, and returns its milliseconds; else 0. */
     synchronized int grant() {
-        return isIdle && isWanted
+        grantedMillis = isIdle && isWanted
                 ? (int) TimeUnit.NANOSECONDS.toMillis(leases.beginRest(session, System.nanoTime()))
                 : 0;
+        return grantedMillis;
     }
 }

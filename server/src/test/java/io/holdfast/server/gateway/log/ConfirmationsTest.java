@@ -3,12 +3,15 @@ package io.holdfast.server.gateway.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.gateway.lease.SessionLeases;
+import io.holdfast.server.gateway.stream.LeadingGateway;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.store.MemoryStore;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +81,30 @@ class ConfirmationsTest {
         batch.run();
 
         assertThat(answered).containsExactly("before");
+    }
+
+    @Test
+    void delayedKeepAlives_shareARound_butDelayNoOther_andAreNotSlow() {
+        long delay = TimeUnit.MILLISECONDS.toNanos(900);
+        try (LeadingGateway leader = new LeadingGateway(Configs.of("delay", Path.of("unused"), 1))) {
+            Batcher batcher = leader.gateway.log().batcher();
+            confirmations.add(term, batcher, delay, () -> false, () -> answered.add("first"));
+            now.addAndGet(delay - 1);
+            confirmations.add(term, batcher, delay, () -> false, () -> answered.add("second"));
+            confirmations.tick(term, batcher);
+            assertThat(rounds).isEmpty();
+
+            now.incrementAndGet();
+            confirmations.tick(term, batcher);
+            rounds.get(0).complete(null);
+            confirmations.add(term, batcher, delay, () -> false, () -> answered.add("third"));
+            confirmations.add(term, batcher, 0, () -> false, () -> answered.add("urgent"));
+            confirmations.tick(term, batcher);
+            rounds.get(1).complete(null);
+
+            assertThat(answered).containsExactly("first", "second", "third", "urgent");
+            assertThat(confirmations.recentMillis()).isZero();
+        }
     }
 
     @Test
