@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
 public abstract class PlainConnection extends ChannelInboundHandlerAdapter {
-    private record Frame(byte type, int payloadBytes, Supplier<byte[]> payload) {}
+    private record Frame(int bytes, Supplier<ByteBuffer> encoded) {}
 
     private final Channel channel;
     private final int readyBytes;
@@ -81,16 +82,16 @@ public abstract class PlainConnection extends ChannelInboundHandlerAdapter {
 
     /** Sends a message. Its bytes must not change afterwards. */
     public final void send(MessageLite message) {
-        add(new Frame(PlainFrames.MESSAGE, message.getSerializedSize(), message::toByteArray));
+        add(new Frame(HEADER_BYTES + message.getSerializedSize(), () -> PlainFrames.frame(message)));
     }
 
-    /** Sends a frame. Its payload must not change afterwards. */
-    public final void send(byte type, byte[] payload) {
-        add(new Frame(type, payload.length, () -> payload));
+    /** Sends the remaining bytes of a frame. They must not change afterwards. */
+    public final void send(ByteBuffer frame) {
+        add(new Frame(frame.remaining(), () -> frame));
     }
 
     private void add(Frame frame) {
-        unsentBytes.addAndGet(HEADER_BYTES + frame.payloadBytes());
+        unsentBytes.addAndGet(frame.bytes());
         queue.add(frame);
         if (isWriteDue.compareAndSet(false, true)) {
             onEventLoop(write);
@@ -111,7 +112,7 @@ public abstract class PlainConnection extends ChannelInboundHandlerAdapter {
         try {
             for (Frame frame = queue.poll(); frame != null; frame = queue.poll()) {
                 if (channel.isActive()) {
-                    write(frame.type(), frame.payload().get());
+                    write(frame);
                 }
             }
             channel.flush();
@@ -121,10 +122,10 @@ public abstract class PlainConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void write(byte type, byte[] payload) {
-        int bytes = HEADER_BYTES + payload.length;
-        ByteBuf buffer = channel.alloc().ioBuffer(bytes);
-        channel.write(buffer.writeByte(type).writeInt(payload.length).writeBytes(payload))
+    private void write(Frame frame) {
+        ByteBuffer encoded = frame.encoded().get();
+        int bytes = frame.bytes(); // the listener must not keep the message
+        channel.write(channel.alloc().ioBuffer(bytes).writeBytes(encoded))
                 .addListener(result -> written(bytes, result));
     }
 

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /** Format of plain frames. A frame has a type of one byte, the length of its payload in four bytes, and the payload. */
@@ -58,6 +61,26 @@ public final class PlainFrames {
     }
 
     private PlainFrames() {}
+
+    /** Returns the bytes of a frame. */
+    public static ByteBuffer frame(byte type, byte[] payload) {
+        return header(type, payload.length).put(payload).flip();
+    }
+
+    /** Returns the bytes of the frame with a message. */
+    public static ByteBuffer frame(MessageLite message) {
+        ByteBuffer frame = header(MESSAGE, message.getSerializedSize());
+        try {
+            message.writeTo(CodedOutputStream.newInstance(frame.array(), HEADER_BYTES, frame.remaining()));
+        } catch (IOException e) {
+            throw new IllegalStateException("a message is larger than its size", e);
+        }
+        return frame.rewind();
+    }
+
+    private static ByteBuffer header(byte type, int payloadBytes) {
+        return ByteBuffer.allocate(HEADER_BYTES + payloadBytes).put(type).putInt(payloadBytes);
+    }
 
     /** Returns the payload of {@link #END}: the code in one byte, and the description. */
     public static byte[] encodeStatus(Status status) {

@@ -83,7 +83,7 @@ class PlainConnectionTest {
                 byte[] payload = new byte[random.nextBoolean() ? random.nextInt(3) : MAX_BYTES - random.nextInt(3)];
                 random.nextBytes(payload);
                 sent.add(new Frame((byte) left, ByteString.copyFrom(payload)));
-                sender.send((byte) left, payload);
+                sender.send(PlainFrames.frame((byte) left, payload));
             }
             receiver.wanted = random.nextInt(sent.size() + 1);
             List<ByteBuf> parts = new ArrayList<>();
@@ -139,9 +139,9 @@ class PlainConnectionTest {
                 writes.add(promise);
             }
         }));
-        sender.send((byte) 1, new byte[0]);
+        sender.send(PlainFrames.frame((byte) 1, new byte[0]));
         assertThat(sender.isReady()).isTrue();
-        sender.send((byte) 1, new byte[READY_BYTES]);
+        sender.send(PlainFrames.frame((byte) 1, new byte[READY_BYTES]));
         sender.socket.runPendingTasks();
 
         assertThat(writes.get(0).trySuccess()).isTrue();
@@ -163,7 +163,7 @@ class PlainConnectionTest {
             }
         }));
 
-        sender.send((byte) 1, new byte[1]);
+        sender.send(PlainFrames.frame((byte) 1, new byte[1]));
         sender.socket.runPendingTasks();
 
         assertThat(sender.socket.isOpen()).isFalse();

@@ -64,7 +64,7 @@ final class ServedConnection extends PlainConnection {
 
     private void ping() {
         if (hasSentAll()) {
-            send(PlainFrames.PING, new byte[0]);
+            send(PlainFrames.frame(PlainFrames.PING, new byte[0]));
         }
     }
 
@@ -134,7 +134,7 @@ final class ServedConnection extends PlainConnection {
 
     private void end(Status status) {
         if (isEnded.compareAndSet(false, true)) {
-            send(PlainFrames.END, PlainFrames.encodeStatus(status));
+            send(PlainFrames.frame(PlainFrames.END, PlainFrames.encodeStatus(status)));
             onEventLoop(this::linger);
         }
     }

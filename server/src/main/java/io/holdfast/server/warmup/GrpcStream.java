@@ -16,7 +16,7 @@ final class GrpcStream implements ScratchStream, StreamObserver<ServerFrame> {
     private final ManagedChannel channel;
     private final StreamObserver<ClientFrame> out;
 
-    /** Answers to the one frame in flight. An empty frame marks the end. */
+    /** Answers to the few frames in flight. An empty frame marks the end. */
     private final BlockingQueue<ServerFrame> in = new LinkedBlockingQueue<>();
 
     GrpcStream(ManagedChannel channel) {

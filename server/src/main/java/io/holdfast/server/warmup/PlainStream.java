@@ -25,7 +25,7 @@ final class PlainStream implements ScratchStream {
             this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             socket.getOutputStream().write(PlainFrames.OFFER.toByteArray());
             String method = SessionsGrpc.getConnectMethod().getFullMethodName();
-            send(PlainFrames.START, new PlainFrames.Start(method, "").encode());
+            send(PlainFrames.frame(PlainFrames.START, new PlainFrames.Start(method, "").encode()));
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -34,13 +34,11 @@ final class PlainStream implements ScratchStream {
 
     @Override
     public void send(ClientFrame frame) throws IOException {
-        send(PlainFrames.MESSAGE, frame.toByteArray());
+        send(PlainFrames.frame(frame));
     }
 
-    private void send(byte type, byte[] payload) throws IOException {
-        ByteBuffer frame = ByteBuffer.allocate(PlainFrames.HEADER_BYTES + payload.length);
-        socket.getOutputStream()
-                .write(frame.put(type).putInt(payload.length).put(payload).array());
+    private void send(ByteBuffer frame) throws IOException {
+        socket.getOutputStream().write(frame.array());
     }
 
     @Override

@@ -41,7 +41,10 @@ import java.util.stream.Stream;
  */
 final class ScratchSession {
     private static final int KEYS = 20_000;
-    private static final int BATCH = 8;
+
+    /** Puts in flight. They share few entries, so the paths of a frame and a command get warm for little work. */
+    private static final int BATCH = 32;
+
     private static final Value VALUE =
             Value.newBuilder().setBinary(ByteString.copyFrom(new byte[32])).build();
 
@@ -74,7 +77,7 @@ final class ScratchSession {
         return call(Command.newBuilder().setOpen(open)).getOpened().getObject();
     }
 
-    /** Causes six log entries, and a quorum check. */
+    /** Causes about eight log entries, and a quorum check. */
     void round() throws IOException, InterruptedException {
         rounds++;
         stream.send(ClientFrame.newBuilder()
@@ -121,11 +124,13 @@ final class ScratchSession {
         return exchange(List.of(request(command)));
     }
 
-    /** Sends the requests in one frame, waits for all results, and returns the last reply. */
+    /** Sends a frame for each request, waits for all results, and returns the last reply. */
     private Reply exchange(List<Request> requests) throws IOException, InterruptedException {
-        stream.send(ClientFrame.newBuilder()
-                .setRequests(Requests.newBuilder().addAllRequests(requests))
-                .build());
+        for (Request request : requests) {
+            stream.send(ClientFrame.newBuilder()
+                    .setRequests(Requests.newBuilder().addRequests(request))
+                    .build());
+        }
         Reply last = Reply.getDefaultInstance();
         for (int left = requests.size(); left > 0; ) {
             for (Result result : receive().getResults().getResultsList()) {

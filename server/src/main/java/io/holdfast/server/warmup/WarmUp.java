@@ -39,7 +39,7 @@ public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final Duration MAX_LIMIT = Duration.ofMinutes(10);
 
-    /** Rounds for the thresholds in {@code conf/jvm.options}. They write about 5 MiB to each log. */
+    /** Rounds for the thresholds in {@code conf/jvm.options}. They write about 15 MiB to each log. */
     private static final int ROUNDS = 4_000;
 
     /** Rounds of one session. Each fourth session uses gRPC, and the others plain frames. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.plain;
 
-import static io.holdfast.server.fixture.RawPlainStream.frame;
+import static io.holdfast.protocol.plain.PlainFrames.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

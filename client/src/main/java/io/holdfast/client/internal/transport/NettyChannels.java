@@ -12,15 +12,11 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.PooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFactory;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
-import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.proxy.HttpProxyHandler;
 import io.holdfast.client.internal.concurrent.ClientThreads;
 import java.net.InetAddress;
@@ -64,7 +60,6 @@ public final class NettyChannels implements Channels {
     private final DeclinedRoutes declined = new DeclinedRoutes();
     private final ClientThreads threads = new ClientThreads(null);
     private final EventLoop loop;
-    private final ChannelFactory<? extends Channel> sockets;
     private final HostNames names;
     private final Observers observers;
     private final ChannelSecurity security;
@@ -82,11 +77,8 @@ public final class NettyChannels implements Channels {
     NettyChannels(String name, Observers observers, ChannelSecurity security, HostNames.Resolver resolver) {
         this.security = security;
         this.observers = observers;
-        boolean epoll = Epoll.isAvailable();
         // Not an event loop group, because the shutdown of a group starts a global thread, which ends a second later.
-        this.loop = new SingleThreadIoEventLoop(
-                null, threads.named(name), epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-        this.sockets = epoll ? EpollSocketChannel::new : NioSocketChannel::new;
+        this.loop = new SingleThreadIoEventLoop(null, threads.named(name), NioIoHandler.newFactory());
         this.names = new HostNames(name + "-names", resolver, System::nanoTime);
     }
 
@@ -121,6 +113,7 @@ public final class NettyChannels implements Channels {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .withOption(ChannelOption.TCP_NODELAY, true)
                 .withOption(ChannelOption.ALLOCATOR, BUFFERS)
+                .withOption(EpollChannelOption.TCP_USER_TIMEOUT, null) // gRPC sets it, and Netty would warn of it
                 .keepAliveTime(PROBE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(2 * PROBE_SECONDS, TimeUnit.SECONDS)
                 .directExecutor()
@@ -214,7 +207,7 @@ public final class NettyChannels implements Channels {
     }
 
     private Channel connection(NodeAddress entry, boolean isRelayed, ConnectProgress progress) {
-        Channel connection = sockets.newChannel();
+        Channel connection = new SharedSocket();
         connection.pipeline().addFirst(new ConnectHandler(entry, names, progress));
         if (isRelayed) {
             connection

@@ -9,20 +9,26 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.holdfast.protocol.plain.PlainConnection;
 import io.holdfast.protocol.plain.PlainFrames;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stream over a connection whose node has accepted plain frames. It delivers each message as it arrives, whatever the
- * listener has requested. The event loop must start it, and calls the listener.
+ * listener has requested. The event loop must start it, and calls the listener. One thread at a time may send.
  */
 final class PlainCall<Q, R> extends ClientCall<Q, R> {
     /** The default of gRPC. */
     private static final int READY_BYTES = 32 << 10;
 
-    private final Channel socket;
+    /** Largest message that its sender writes itself. The JDK keeps a direct buffer of that size for each thread. */
+    private static final int SMALL_BYTES = 4 << 10;
+
+    private final SharedSocket socket;
+    private final boolean hasTls;
     private final MethodDescriptor<Q, R> method;
     private final String authorization;
     private final Frames frames;
@@ -31,8 +37,9 @@ final class PlainCall<Q, R> extends ClientCall<Q, R> {
     private @Nullable Listener<R> listener;
 
     /** @param authorization the value of that header; empty without credentials */
-    PlainCall(Channel socket, MethodDescriptor<Q, R> method, CallOptions options, String authorization) {
+    PlainCall(SharedSocket socket, MethodDescriptor<Q, R> method, CallOptions options, String authorization) {
         this.socket = socket;
+        this.hasTls = socket.pipeline().get(SslHandler.class) != null;
         this.method = method;
         this.authorization = authorization;
         this.frames = new Frames(socket, Objects.requireNonNullElse(options.getOnReadyThreshold(), READY_BYTES));
@@ -42,7 +49,8 @@ final class PlainCall<Q, R> extends ClientCall<Q, R> {
     public void start(Listener<R> responses, Metadata headers) {
         listener = responses;
         socket.pipeline().addLast(frames);
-        frames.send(PlainFrames.START, new PlainFrames.Start(method.getFullMethodName(), authorization).encode());
+        PlainFrames.Start start = new PlainFrames.Start(method.getFullMethodName(), authorization);
+        send(PlainFrames.frame(PlainFrames.START, start.encode()));
     }
 
     @Override
@@ -55,7 +63,22 @@ final class PlainCall<Q, R> extends ClientCall<Q, R> {
 
     @Override
     public void sendMessage(Q message) {
-        frames.send((MessageLite) message);
+        MessageLite body = (MessageLite) message;
+        if (body.getSerializedSize() <= SMALL_BYTES) {
+            send(PlainFrames.frame(body));
+        } else {
+            frames.send(body);
+        }
+    }
+
+    /** Writes from this thread if no earlier frame waits. That saves a wake-up of the event loop. */
+    private void send(ByteBuffer frame) {
+        if (!hasTls && frames.hasSentAll()) {
+            socket.tryWrite(frame);
+        }
+        if (frame.hasRemaining()) {
+            frames.send(frame);
+        }
     }
 
     @Override

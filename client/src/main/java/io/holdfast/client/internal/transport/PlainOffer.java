@@ -14,7 +14,7 @@ final class PlainOffer extends ChannelInboundHandlerAdapter {
     /** Receives the result. The offer closes the connection, unless it is accepted. */
     interface Result {
         /** Adds the handler of the frames to the connection. */
-        void accepted(Channel socket);
+        void accepted(SharedSocket socket);
 
         /** Handles a peer that has answered otherwise, or has closed the connection. */
         void declined();
@@ -41,7 +41,7 @@ final class PlainOffer extends ChannelInboundHandlerAdapter {
             data.release();
         } else if (data.getByte(data.readerIndex()) == PlainFrames.PING) {
             isDecided = true;
-            result.accepted(context.channel());
+            result.accepted((SharedSocket) context.channel());
             context.fireChannelRead(data);
             context.pipeline().remove(this);
         } else {

@@ -80,7 +80,7 @@ final class StreamCall<Q, R> extends ClientCall<Q, R> implements PlainOffer.Resu
     }
 
     @Override
-    public void accepted(Channel connection) {
+    public void accepted(SharedSocket connection) {
         Listener<R> listener = waiting;
         if (listener != null) {
             choose(new PlainCall<>(connection, method, options, authorization), listener);

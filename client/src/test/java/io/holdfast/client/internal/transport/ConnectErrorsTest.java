@@ -144,6 +144,14 @@ class ConnectErrorsTest {
     }
 
     @Test
+    void nodeWithoutPlainFrames_causesNoWarning() {
+        try (HoldfastClient client = cluster.client().connect()) {
+            assertThat(client.sessionId()).isPositive();
+        }
+        assertThat(List.copyOf(log.list)).noneMatch(entry -> entry.getLevel().isGreaterOrEqual(Level.WARN));
+    }
+
+    @Test
     void portWithoutAProcess() throws Exception {
         String address = closedPort();
         assertThat(failure(address))

@@ -2,7 +2,9 @@
 package io.holdfast.client.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -10,14 +12,15 @@ import io.grpc.Status;
 import io.holdfast.protocol.plain.PlainFrames;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.SessionKeepAlive;
+import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.SessionsGrpc;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -79,10 +82,7 @@ class StreamCallTest {
     }
 
     private static void send(Socket socket, byte type, byte[] payload) throws IOException {
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        out.writeByte(type);
-        out.writeInt(payload.length);
-        out.write(payload);
+        socket.getOutputStream().write(PlainFrames.frame(type, payload).array());
     }
 
     private static byte[] receive(Socket socket, byte type) throws IOException {
@@ -110,6 +110,53 @@ class StreamCallTest {
             assertThat(events.take()).isEqualTo("answer 7");
             assertThat(events.take()).isEqualTo("ABORTED: replaced");
             assertThat(node.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    /** The socket takes only a part of one small frame. Its rest and the later frames wait for the event loop. */
+    @Test
+    void messages_keepTheirOrder_whileTheSocketIsFull() throws Exception {
+        var call = begin();
+        try (Socket node = accept(true)) {
+            send(node, PlainFrames.PING, new byte[0]);
+            receive(node, PlainFrames.START);
+            receive(node, PlainFrames.MESSAGE);
+            await().until(call::isReady);
+            Random random = new Random(57);
+            long sent = 0;
+            for (long received = 0; received < 20_000; ) {
+                while (call.isReady()) {
+                    int bytes = sent > 10_000 && random.nextInt(50) == 0 ? 20_000 : random.nextInt(3_000);
+                    SessionKey.Builder padding =
+                            SessionKey.newBuilder().setSecret(ByteString.copyFrom(new byte[bytes]));
+                    call.sendMessage(SessionKeepAlive.newBuilder()
+                            .setNonce(++sent)
+                            .setSession(padding)
+                            .build());
+                }
+                if (received < sent) {
+                    assertThat(SessionKeepAlive.parseFrom(receive(node, PlainFrames.MESSAGE))
+                                    .getNonce())
+                            .isEqualTo(++received);
+                }
+            }
+        }
+    }
+
+    @Test
+    void interruptOfTheSender_doesNotCloseTheConnection() throws Exception {
+        var call = begin();
+        try (Socket node = accept(true)) {
+            send(node, PlainFrames.PING, new byte[0]);
+            receive(node, PlainFrames.START);
+            receive(node, PlainFrames.MESSAGE);
+            await().until(call::isReady);
+
+            Thread.currentThread().interrupt();
+            call.sendMessage(FIRST);
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(receive(node, PlainFrames.MESSAGE)).isEqualTo(FIRST.toByteArray());
         }
     }
 
