@@ -71,7 +71,8 @@ public final class PlainFrames {
     public static ByteBuffer frame(MessageLite message) {
         ByteBuffer frame = header(MESSAGE, message.getSerializedSize());
         try {
-            message.writeTo(CodedOutputStream.newInstance(frame.array(), HEADER_BYTES, frame.remaining()));
+            message.writeTo(CodedOutputStream.newInstance(
+                    frame.array(), frame.arrayOffset() + HEADER_BYTES, frame.remaining()));
         } catch (IOException e) {
             throw new IllegalStateException("a message is larger than its size", e);
         }

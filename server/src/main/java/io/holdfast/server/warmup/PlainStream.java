@@ -38,7 +38,7 @@ final class PlainStream implements ScratchStream {
     }
 
     private void send(ByteBuffer frame) throws IOException {
-        socket.getOutputStream().write(frame.array());
+        socket.getOutputStream().write(frame.array(), frame.arrayOffset(), frame.limit());
     }
 
     @Override

@@ -51,8 +51,8 @@ public final class NettyChannels implements Channels {
     private static final ByteBufAllocator BUFFERS = new UnpooledByteBufAllocator(true, true);
 
     /**
-     * Allocator for plain frames, which only event loops encode. It has one arena of each kind, chunks of 256 KiB, and no
-     * caches in threads.
+     * Allocator for plain frames, which only event loops encode. It has one arena of each kind, chunks of 256 KiB, and
+     * no caches in threads.
      */
     private static final ByteBufAllocator PLAIN_BUFFERS =
             new PooledByteBufAllocator(true, 1, 1, 8 << 10, 5, 0, 0, false);

@@ -82,7 +82,8 @@ class StreamCallTest {
     }
 
     private static void send(Socket socket, byte type, byte[] payload) throws IOException {
-        socket.getOutputStream().write(PlainFrames.frame(type, payload).array());
+        ByteBuffer frame = PlainFrames.frame(type, payload);
+        socket.getOutputStream().write(frame.array(), frame.arrayOffset(), frame.limit());
     }
 
     private static byte[] receive(Socket socket, byte type) throws IOException {
