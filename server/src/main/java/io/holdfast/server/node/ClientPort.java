@@ -130,7 +130,7 @@ final class ClientPort implements AutoCloseable {
         return api.extension(eventLoops::admitHttp, eventLoops::spare);
     }
 
-    /** Accepts no more calls. */
+    /** Accepts no more connections, and no more calls over gRPC. */
     void stop() {
         if (server != null) {
             server.shutdown();

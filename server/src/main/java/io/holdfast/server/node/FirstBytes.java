@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * First handler of a new connection at the client port. It passes a request for a relay to {@link Relays}, and any
- * other connection to TLS and gRPC, when the {@link HandshakeQueue} allows that.
+ * other connection to TLS and a transport, when the {@link HandshakeQueue} allows that.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
 final class FirstBytes extends ChannelInboundHandlerAdapter {

@@ -77,9 +77,9 @@ class PlainServiceTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() throws Exception {
         client.close();
-        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).get();
     }
 
     private final class Recorder extends ServerCall.Listener<ClientFrame> {
@@ -122,7 +122,7 @@ class PlainServiceTest {
         call.get().request(2);
         assertThat(events.take()).isEqualTo("message 1");
         assertThat(events.take()).isEqualTo("message 2");
-        loop.submit(() -> events.add("pause")).sync();
+        loop.submit(() -> events.add("pause")).get();
         call.get().request(1);
 
         assertThat(events.take()).isEqualTo("pause");
@@ -160,7 +160,7 @@ class PlainServiceTest {
         for (; call.get().isReady(); sent++) {
             assertThat(sent).as("MiB that nobody has read").isLessThan(128);
             call.get().sendMessage(large);
-            loop.submit(() -> {}).sync();
+            loop.submit(() -> {}).get();
         }
 
         for (int i = 0; i < sent; i++) {

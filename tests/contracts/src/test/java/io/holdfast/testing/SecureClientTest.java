@@ -7,6 +7,7 @@ import static io.holdfast.protocol.v1.Right.RIGHT_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.HoldfastClientBuilder;
@@ -25,7 +26,12 @@ import io.holdfast.protocol.v1.AccessChanged;
 import io.holdfast.server.tls.CertificateAuthority;
 import io.holdfast.server.tls.TrialCertificates;
 import io.holdfast.tls.Pem;
+import io.holdfast.tls.TlsContext;
+import io.holdfast.tls.TlsSettings;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -38,6 +44,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,6 +103,32 @@ class SecureClientTest {
                 .forEach(each -> assertThatThrownBy(each.getValue().connectTimeout(Duration.ofSeconds(8))::connect)
                         .isInstanceOf(ClusterUnavailableException.class)
                         .hasMessageContaining(each.getKey()));
+    }
+
+    @Test
+    void peerWithTheCertificateOfAnotherHost_receivesNothing() throws Exception {
+        CertificateAuthority ca = new CertificateAuthority("trusted");
+        CertificateAuthority.writeCertificates(
+                folder.resolve("trusted.pem"), List.of(ca.own().certificate()));
+        ca.issue("other", List.of("other.example"), Duration.ofDays(1)).write(folder, "other");
+        SSLContext tls = new TlsContext(
+                        TlsSettings.SYSTEM.withCertificate(folder.resolve("other.pem"), folder.resolve("other.key")))
+                .jdk();
+        try (ServerSocket port =
+                        tls.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                HoldfastClient unused = HoldfastClient.builder()
+                        .addresses("127.0.0.1:" + port.getLocalPort())
+                        .tls(TlsOptions.trusting(folder.resolve("trusted.pem")))
+                        .connectLazily()) {
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+                try (Socket peer = port.accept()) {
+                    assertThat(peer.getInputStream().read()).isEqualTo(-1);
+                    return false;
+                } catch (IOException e) { // the client may also give up a slow handshake
+                    return String.valueOf(e.getMessage()).contains("certificate_unknown");
+                }
+            });
+        }
     }
 
     @Test

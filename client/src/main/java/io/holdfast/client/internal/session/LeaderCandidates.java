@@ -109,7 +109,7 @@ final class LeaderCandidates {
         return true;
     }
 
-    /** Records that a node has accepted an HTTP/2 connection. */
+    /** Records that a node has accepted a transport. */
     void reached(Route route) {
         if (!route.isRelayed()) {
             reached.add(route.address());
@@ -126,7 +126,7 @@ final class LeaderCandidates {
         }
     }
 
-    /** Records that the current attempt has ended before it had an HTTP/2 connection. */
+    /** Records that the current attempt has ended before a node accepted its transport. */
     void notReached(Route route, long now) {
         if (route.isRelayed()) {
             return;

@@ -189,7 +189,13 @@ final class LeaderSearch {
     }
 
     private void attemptOver(Connection attempt) {
-        if (isCurrent(attempt) && !welcomed) {
+        if (!isCurrent(attempt) || welcomed) {
+            return;
+        }
+        long lost = attempt.progress().takeLostNanos();
+        if (lost > 0) {
+            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), lost);
+        } else {
             LOG.debug("{} does not answer", attempt);
             attempts.endUnanswered(attempt.address(), attempt.progress());
             leaveSuspect("It did not answer");

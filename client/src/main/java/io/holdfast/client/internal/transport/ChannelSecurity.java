@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.stub.MetadataUtils;
 import io.holdfast.protocol.text.TextInput;
@@ -15,6 +16,7 @@ import io.holdfast.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -120,30 +122,49 @@ public final class ChannelSecurity {
         return authorization.get();
     }
 
-    /** Configures a new channel. It reads the files that have changed. */
-    NettyChannelBuilder configure(NettyChannelBuilder channel, NodeAddress node) {
-        String header = authorizationFor(node);
-        if (header != null) {
-            Metadata headers = new Metadata();
-            headers.put(HEADER, header);
-            channel.intercept(MetadataUtils.newAttachHeadersInterceptor(headers));
-        }
-        if (tls == null) {
-            return channel.usePlaintext();
-        }
-        tls.refresh();
-        return channel.sslContext(tls.forChannel());
-    }
-
-    /** Adds TLS to a connection without gRPC, if it is configured. It reads the files that have changed. */
-    void secure(Channel connection, NodeAddress node) {
+    /**
+     * Returns the settings of a new channel. It reads the files that have changed, so no event loop may call it.
+     *
+     * @throws IllegalArgumentException if the credentials must not be sent to the node
+     */
+    Current current(NodeAddress node) {
+        String header = Objects.requireNonNullElse(authorizationFor(node), "");
         if (tls != null) {
             tls.refresh();
-            SSLEngine engine = tls.forChannel().newEngine(connection.alloc(), node.host(), node.port());
-            SSLParameters parameters = engine.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            engine.setSSLParameters(parameters);
-            connection.pipeline().addLast(new SslHandler(engine));
+        }
+        return new Current(header, tls == null ? null : tls.forChannel());
+    }
+
+    /** TLS and credentials of one channel. No method blocks. */
+    static final class Current {
+        /** The header; empty without credentials. */
+        final String authorization;
+
+        private final @Nullable SslContext tls;
+
+        private Current(String authorization, @Nullable SslContext tls) {
+            this.authorization = authorization;
+            this.tls = tls;
+        }
+
+        NettyChannelBuilder configure(NettyChannelBuilder channel) {
+            if (!authorization.isEmpty()) {
+                Metadata headers = new Metadata();
+                headers.put(HEADER, authorization);
+                channel.intercept(MetadataUtils.newAttachHeadersInterceptor(headers));
+            }
+            return tls == null ? channel.usePlaintext() : channel.sslContext(tls);
+        }
+
+        /** Adds TLS, if any, to a connection without gRPC. It verifies the host of the node. */
+        void secure(Channel connection, NodeAddress node) {
+            if (tls != null) {
+                SSLEngine engine = tls.newEngine(connection.alloc(), node.host(), node.port());
+                SSLParameters parameters = engine.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                engine.setSSLParameters(parameters);
+                connection.pipeline().addLast(new SslHandler(engine));
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.transport;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** The progress of a connection to a node. One thread writes it, and any thread can read it. */
@@ -27,6 +28,8 @@ public final class ConnectProgress {
 
     private final LongSupplier nanoTime;
     private volatile Step step = Step.LOOK_UP;
+    private final long createdAt;
+    private final AtomicLong lostNanos = new AtomicLong();
     private volatile long lastBytesAt;
     private volatile Runnable passOver = () -> {};
 
@@ -37,7 +40,8 @@ public final class ConnectProgress {
     /** Creates the progress of a connection that begins now, by this clock. */
     public ConnectProgress(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.lastBytesAt = nanoTime.getAsLong();
+        this.createdAt = nanoTime.getAsLong();
+        this.lastBytesAt = createdAt;
     }
 
     void bytesArrived() {
@@ -47,6 +51,16 @@ public final class ConnectProgress {
     /** Returns the time at which the last bytes have arrived, even if they are only a part of a message. */
     public long lastBytesAt() {
         return lastBytesAt;
+    }
+
+    /** Records that the connection begins only now, with gRPC. */
+    void beginAgain() {
+        lostNanos.set(nanoTime.getAsLong() - createdAt);
+    }
+
+    /** Returns the nanoseconds before the fallback to gRPC, which must not count for a time limit; 0 in later calls. */
+    public long takeLostNanos() {
+        return lostNanos.getAndSet(0);
     }
 
     void onPassOver(Runnable action) {

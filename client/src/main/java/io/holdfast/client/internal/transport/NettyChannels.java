@@ -21,7 +21,6 @@ import io.grpc.netty.shaded.io.netty.handler.proxy.HttpProxyHandler;
 import io.holdfast.client.internal.concurrent.ClientThreads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class NettyChannels implements Channels {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     /**
-     * Time without any message after which a connection is probed. The connection ends if there is no answer within
+     * Time without any message after which gRPC probes a connection. The connection ends if there is no answer within
      * twice this time. Keep-alives detect a failed node much earlier. The probes detect a failed connection to a node
      * that sends no notices. 10 s is the minimum of gRPC, and long enough for a probe that waits behind data on a slow
      * link.
@@ -51,7 +50,7 @@ public final class NettyChannels implements Channels {
     private static final ByteBufAllocator BUFFERS = new UnpooledByteBufAllocator(true, true);
 
     /**
-     * Allocator for plain frames, which only event loops encode. It has one arena of each kind, chunks of 256 KiB, and
+     * Allocator for plain frames, which only event loops use. It has one arena of each kind, chunks of 256 KiB, and
      * no caches in threads.
      */
     private static final ByteBufAllocator PLAIN_BUFFERS =
@@ -93,7 +92,8 @@ public final class NettyChannels implements Channels {
 
     @Override
     public ManagedChannel open(Route route, ConnectProgress progress) {
-        return grpc(route, progress).intercept(observers).build();
+        ChannelSecurity.Current secured = security.current(NodeAddress.parse(route.address()));
+        return grpc(route, progress, secured).intercept(observers).build();
     }
 
     @Override
@@ -101,13 +101,13 @@ public final class NettyChannels implements Channels {
         return ClientInterceptors.intercept(new StreamChannel(route, progress), observers);
     }
 
-    private NettyChannelBuilder grpc(Route route, ConnectProgress progress) {
+    private NettyChannelBuilder grpc(Route route, ConnectProgress progress, ChannelSecurity.Current secured) {
         NodeAddress node = NodeAddress.parse(route.address());
         NodeAddress entry = NodeAddress.parse(route.entry());
         // Unresolved, so that ConnectHandler resolves the name instead of gRPC.
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(node.host(), node.port()));
-        return security.configure(windowBytes == 0 ? builder : builder.flowControlWindow(windowBytes), node)
+        return secured.configure(windowBytes == 0 ? builder : builder.flowControlWindow(windowBytes))
                 .eventLoopGroup(loop)
                 .channelFactory(() -> connection(entry, route.isRelayed(), progress))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
@@ -126,19 +126,19 @@ public final class NettyChannels implements Channels {
         private final ConnectProgress progress;
         private final NodeAddress node;
         private final NodeAddress entry;
-        private final String authorization;
+        private final ChannelSecurity.Current secured;
 
         StreamChannel(Route route, ConnectProgress progress) {
             this.route = route;
             this.progress = progress;
             this.node = NodeAddress.parse(route.address());
             this.entry = NodeAddress.parse(route.entry());
-            this.authorization = Objects.requireNonNullElse(security.authorizationFor(node), "");
+            this.secured = security.current(node);
         }
 
         @Override
         public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-            return new StreamCall<>(method, options, authorization, loop, this);
+            return new StreamCall<>(method, options, secured.authorization, loop, this);
         }
 
         @Override
@@ -157,7 +157,7 @@ public final class NettyChannels implements Channels {
             try {
                 socket.config().setAllocator(PLAIN_BUFFERS).setConnectTimeoutMillis(CONNECT_TIMEOUT_MILLIS);
                 socket.config().setOption(ChannelOption.TCP_NODELAY, true);
-                security.secure(socket, node);
+                secured.secure(socket, node);
                 socket.pipeline().addLast(offer);
             } catch (RuntimeException e) {
                 socket.close();
@@ -179,13 +179,15 @@ public final class NettyChannels implements Channels {
 
         @Override
         public ManagedChannel openGrpc() {
-            return grpc(route, progress).build();
+            ManagedChannel channel = grpc(route, progress, secured).build();
+            progress.beginAgain();
+            return channel;
         }
     }
 
     /**
-     * Relies on both transports, which write messages on the event loop, and on the event loop, which runs its tasks
-     * in their order.
+     * Relies on both transports, which write a message at once or on the event loop, and on the event loop, which runs
+     * its tasks in their order.
      */
     @Override
     public void afterSending(Runnable task) {

@@ -16,8 +16,11 @@ final class PlainOffer extends ChannelInboundHandlerAdapter {
         /** Adds the handler of the frames to the connection. */
         void accepted(SharedSocket socket);
 
-        /** Handles a peer that has answered otherwise, or has closed the connection. */
+        /** Handles a peer that has sent other bytes. */
         void declined();
+
+        /** Handles a peer that has closed the connection without an answer, for example a proxy without a node. */
+        void closed();
 
         void failed(Throwable cause);
     }
@@ -46,15 +49,13 @@ final class PlainOffer extends ChannelInboundHandlerAdapter {
             context.pipeline().remove(this);
         } else {
             data.release();
-            channelInactive(context);
+            decide(context.channel(), result::declined);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        if (decide(context.channel())) {
-            result.declined();
-        }
+        decide(context.channel(), result::closed);
     }
 
     @Override
@@ -64,15 +65,15 @@ final class PlainOffer extends ChannelInboundHandlerAdapter {
 
     /** Handles a failure of the connection, also before it is established. */
     void fail(Channel socket, Throwable cause) {
-        if (decide(socket)) {
-            result.failed(cause);
-        }
+        decide(socket, () -> result.failed(cause));
     }
 
-    private boolean decide(Channel socket) {
+    private void decide(Channel socket, Runnable report) {
         boolean isFirst = !isDecided;
         isDecided = true;
         socket.close();
-        return isFirst;
+        if (isFirst) {
+            report.run();
+        }
     }
 }

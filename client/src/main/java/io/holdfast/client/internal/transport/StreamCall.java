@@ -82,9 +82,14 @@ final class StreamCall<Q, R> extends ClientCall<Q, R> implements PlainOffer.Resu
     @Override
     public void accepted(SharedSocket connection) {
         Listener<R> listener = waiting;
-        if (listener != null) {
+        if (listener == null) {
+            return;
+        }
+        try {
             choose(new PlainCall<>(connection, method, options, authorization), listener);
             listener.onReady();
+        } catch (Throwable e) {
+            failed(e);
         }
     }
 
@@ -94,6 +99,11 @@ final class StreamCall<Q, R> extends ClientCall<Q, R> implements PlainOffer.Resu
             transports.declined();
             useGrpc();
         }
+    }
+
+    @Override
+    public void closed() {
+        useGrpc();
     }
 
     private void useGrpc() {
@@ -110,18 +120,22 @@ final class StreamCall<Q, R> extends ClientCall<Q, R> implements PlainOffer.Resu
                     super.onClose(status, trailers);
                 }
             });
-        } catch (IllegalArgumentException e) { // gRPC refuses some host names
+        } catch (Throwable e) { // for example, gRPC refuses some host names
             failed(e);
         }
     }
 
     private void choose(ClientCall<Q, R> call, Listener<R> listener) {
         waiting = null;
-        call.start(listener, new Metadata());
-        synchronized (early) {
-            early.forEach(step -> step.accept(call));
-            early.clear();
-            chosen = call;
+        try {
+            call.start(listener, new Metadata());
+            synchronized (early) {
+                early.forEach(step -> step.accept(call));
+                early.clear();
+                chosen = call;
+            }
+        } catch (Throwable e) { // for example, direct memory is full
+            call.cancel("The stream was not begun", e);
         }
     }
 

@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,8 @@ class StreamCallTest {
     private final NettyChannels channels =
             new NettyChannels("test", Observers.NONE, new ChannelSecurity(null, () -> "Bearer t", false));
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    private final AtomicLong now = new AtomicLong();
+    private final ConnectProgress progress = new ConnectProgress(now::get);
     private ServerSocket port;
 
     @BeforeEach
@@ -52,7 +55,7 @@ class StreamCallTest {
     }
 
     private ClientCall<SessionKeepAlive, KeepAliveAnswer> begin() {
-        var call = channels.forStreams(Route.direct("127.0.0.1:" + port.getLocalPort()), new ConnectProgress())
+        var call = channels.forStreams(Route.direct("127.0.0.1:" + port.getLocalPort()), progress)
                 .newCall(SessionsGrpc.getKeepAliveMethod(), CallOptions.DEFAULT);
         call.start(
                 new ClientCall.Listener<>() {
@@ -185,6 +188,32 @@ class StreamCallTest {
         begin();
 
         accept(false).close();
+    }
+
+    @Test
+    void closeWithoutAnAnswer_isFollowedByGrpc_butIsNoDecline() throws Exception {
+        begin();
+        accept(true).close();
+        accept(false).close();
+        assertThat(events.take()).startsWith("UNAVAILABLE");
+
+        begin();
+
+        accept(true).close();
+    }
+
+    @Test
+    void timeOfADeclinedOffer_extendsTheAttemptOnce() throws Exception {
+        begin();
+        try (Socket proxy = accept(true)) {
+            assertThat(progress.takeLostNanos()).isZero();
+            now.set(700);
+            proxy.getOutputStream().write(0);
+            accept(false).close();
+        }
+
+        assertThat(progress.takeLostNanos()).isEqualTo(700);
+        assertThat(progress.takeLostNanos()).isZero();
     }
 
     @Test

@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queue of frames for one client. gRPC receives a frame only while it is ready, so it holds at most 32 KiB and one
- * frame in direct memory. The others wait here, where they share their bytes with the results of the state machine.
+ * Queue of frames for one client. The transport receives a frame only while it is ready, so it holds at most 32 KiB and
+ * one frame in direct memory. The others wait here, where they share their bytes with the results of the state machine.
  *
- * <p>gRPC counts a frame until the frame is in the socket's buffer. The ready handler runs when gRPC becomes ready
- * again. It must call {@link #drain}.
+ * <p>The transport counts a frame until the frame is in the socket's buffer. The ready handler runs when it becomes
+ * ready again. It must call {@link #drain}.
  *
  * <p>Safe for any thread.
  */
@@ -38,7 +38,7 @@ final class FrameQueue {
     private int resultsBytes;
     private boolean flushDue;
     private @Nullable ServerFrame keepAlive;
-    /** Bytes that gRPC has received and not sent. */
+    /** Bytes that the transport has received and not sent. */
     private long handedBytes;
 
     private volatile long unsentBytes;
@@ -50,7 +50,7 @@ final class FrameQueue {
         this.allUnsentBytes = allUnsentBytes;
     }
 
-    /** Returns the bytes that wait in this queue or in gRPC. */
+    /** Returns the bytes that wait in this queue or in the transport. */
     long unsentBytes() {
         return unsentBytes;
     }
@@ -86,7 +86,7 @@ final class FrameQueue {
         return first;
     }
 
-    /** Sends the results that were added, while gRPC is ready. */
+    /** Sends the results that were added, while the transport is ready. */
     synchronized void flush() {
         flushDue = false;
         enqueueResults();
@@ -125,7 +125,7 @@ final class FrameQueue {
         }
     }
 
-    /** Passes frames to gRPC while it is ready. */
+    /** Passes frames to the transport while it is ready. */
     synchronized void drain() {
         if (closed || !out.isReady()) {
             return;

@@ -280,7 +280,7 @@ final class SessionStream implements UnopenedStreams.Stream {
             LOG.warn("slow stream ended session={} reason={}", session, reason);
             shared.metrics().endedSlow(limit);
             runContained(() -> queue.end(Status.RESOURCE_EXHAUSTED.withDescription(reason)));
-            // gRPC ends the stream only after the data in its buffers, which a slow client does not read.
+            // A transport ends the stream only after the data in its buffers, which a slow client does not read.
             identity.closeConnection();
             release();
         }
