@@ -116,7 +116,7 @@ class SecureClientTest {
                 .jdk();
         try (ServerSocket port =
                         tls.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                HoldfastClient unused = HoldfastClient.builder()
+                HoldfastClient client = HoldfastClient.builder()
                         .addresses("127.0.0.1:" + port.getLocalPort())
                         .tls(TlsOptions.trusting(folder.resolve("trusted.pem")))
                         .connectLazily()) {
@@ -128,6 +128,7 @@ class SecureClientTest {
                     return String.valueOf(e.getMessage()).contains("certificate_unknown");
                 }
             });
+            assertThat(client.sessionId()).isZero();
         }
     }
 
