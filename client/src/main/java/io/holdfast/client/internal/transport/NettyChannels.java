@@ -15,7 +15,6 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.handler.proxy.HttpProxyHandler;
 import io.holdfast.client.internal.concurrent.ClientThreads;
@@ -113,7 +112,6 @@ public final class NettyChannels implements Channels {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .withOption(ChannelOption.TCP_NODELAY, true)
                 .withOption(ChannelOption.ALLOCATOR, BUFFERS)
-                .withOption(EpollChannelOption.TCP_USER_TIMEOUT, null) // gRPC sets it, and Netty would warn of it
                 .keepAliveTime(PROBE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(2 * PROBE_SECONDS, TimeUnit.SECONDS)
                 .directExecutor()
