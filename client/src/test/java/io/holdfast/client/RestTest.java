@@ -78,12 +78,82 @@ class RestTest {
     }
 
     @Test
-    void killedLeader_endsTheRest() throws InterruptedException {
+    void killedLeader_isReplacedOnlyForACall() {
         long session = client.sessionId();
+        killLeaderDuringRest();
+        assertThat(client.event("event").isSet()).isFalse();
+        assertThat(client.sessionId()).isEqualTo(session);
+    }
+
+    private void killLeaderDuringRest() {
+        int hellos = cluster.hellos();
         cluster.lead(1);
         cluster.kill(0);
+        await().during(GRACE).until(() -> cluster.hellos() == hellos);
+    }
+
+    @Test
+    void killedLeader_isReplacedForAListener() throws InterruptedException {
+        killLeaderDuringRest();
+        client.addListener((now, before) -> {});
         cluster.await(() -> cluster.keepAliveStreams() == 1);
+    }
+
+    @Test
+    void close_afterAKilledLeader_endsTheSession() {
+        killLeaderDuringRest();
+        client.close();
+        assertThat(cluster.openSessions()).isZero();
+    }
+
+    @Test
+    void lock_afterAKilledLeader_isHeldForAtMostTheGracePeriodWithoutAnAnswer() throws InterruptedException {
+        killLeaderDuringRest();
+        lock_isHeldForAtMostTheGracePeriodWithoutAnAnswer();
+    }
+
+    @Test
+    void killedLeader_isReplacedAtTheEndOfTheRest() throws InterruptedException {
+        long session = client.sessionId();
+        beginShortRest();
+        int hellos = cluster.hellos();
+        cluster.lead(1);
+        cluster.kill(0);
+        cluster.await(() -> cluster.hellos() > hellos && cluster.keepAliveStreams() == 1);
         assertThat(client.sessionId()).isEqualTo(session);
+    }
+
+    @Test
+    void nodeThatDoesNotAnswer_keepsOneAttemptOfAQuietClient_untilACall() throws InterruptedException {
+        beginShortRest();
+        cluster.freeze(1);
+        cluster.kill(0);
+        await().until(() -> cluster.unansweredHellos.get() == 1);
+        await().during(Duration.ofMillis(1_500)).until(() -> cluster.unansweredHellos.get() == 1);
+
+        client.state();
+
+        await().until(() -> cluster.unansweredHellos.get() > 1);
+    }
+
+    @Test
+    void election_getsAtMostTwoAttemptsASecondFromAQuietClient() throws InterruptedException {
+        beginShortRest();
+        int hellos = cluster.hellos();
+        cluster.lead(-1);
+        cluster.breakStreams();
+        cluster.await(() -> cluster.hellos() > hellos);
+        long begun = System.nanoTime();
+        cluster.await(() -> cluster.hellos() > hellos + 4);
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    private void beginShortRest() throws InterruptedException {
+        client.state();
+        cluster.await(() -> cluster.keepAliveStreams() == 1);
+        cluster.restMillis = 2_000;
+        cluster.await(() -> cluster.keepAliveStreams() == 0);
+        cluster.restMillis = 0;
     }
 
     @Test

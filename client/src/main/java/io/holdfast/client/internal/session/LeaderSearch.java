@@ -28,16 +28,6 @@ import org.slf4j.LoggerFactory;
 final class LeaderSearch {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSearch.class);
 
-    /**
-     * Time limits for the answer to {@code Hello}. The leader must commit a log entry to open a session, but not to
-     * resume one. Each notice of the leader restarts the limit.
-     */
-    private static final long RESUME_MILLIS = 500;
-
-    private static final long OPEN_MILLIS = 1_000;
-    /** Upper bound for these limits, which grow if no node answers in time. */
-    private static final long MOST_MILLIS = 3_000;
-
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SessionKeeper keeper;
@@ -56,6 +46,9 @@ final class LeaderSearch {
     private boolean welcomed;
     /** Time at which the last attempt began, or the next one is due. */
     private long attemptAt;
+
+    /** True if the next attempt was postponed, because nothing depends on the session. */
+    private boolean isPostponed;
 
     LeaderSearch(
             SessionKeeper keeper,
@@ -92,9 +85,19 @@ final class LeaderSearch {
         if (keeper.isClosed() || connection != null) {
             return;
         }
+        Session session = keeper.current();
+        Lease lease = session.lease();
+        if (lease != null) {
+            long rest = lease.restEnd() - now();
+            if (rest > 0 && isQuiet()) {
+                postpone(rest); // the grace period does not begin before, and the rests of a fleet end one by one
+                return;
+            }
+            lease.endRest(now());
+        }
+        isPostponed = false;
         attemptAt = now();
         Route route = candidates.next(now());
-        Session session = keeper.current();
         welcomed = false;
         Connection attempt;
         try {
@@ -108,9 +111,31 @@ final class LeaderSearch {
         connection = attempt;
     }
 
+    /** Returns whether nothing waits for the session, which has rested. */
+    boolean isQuiet() {
+        Lease lease = keeper.current().lease();
+        return lease != null && lease.isQuiet() && !keeper.isClosing();
+    }
+
+    private void postpone(long nanos) {
+        isPostponed = true;
+        attemptAt = now() + nanos;
+        keeper.later(this::hurry, nanos);
+    }
+
+    /** Begins an attempt that was postponed, and gives a running one the usual time limit. */
+    void hurry() {
+        if (isPostponed) {
+            seek();
+        } else if (connection != null && !welcomed) {
+            awaitAnswer(connection);
+        }
+    }
+
     private void awaitAnswer(Connection attempt) {
         stopAttemptTimeout();
-        long millis = patienceMillis(attempt.session().key() != null);
+        long millis = backoff.patienceMillis(
+                attempt.session().key() != null, candidates.all().size());
         attemptTimeout = keeper.schedule(() -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
@@ -183,24 +208,30 @@ final class LeaderSearch {
         seekLater();
     }
 
-    private long patienceMillis(boolean resuming) {
-        int rounds = backoff.failures() / Math.max(2, 2 * candidates.all().size());
-        return Math.min(MOST_MILLIS, (resuming ? RESUME_MILLIS : OPEN_MILLIS) << Math.min(rounds, 3));
-    }
-
     private void attemptOver(Connection attempt) {
         if (!isCurrent(attempt) || welcomed) {
             return;
         }
-        long lost = attempt.progress().takeLostNanos();
-        if (lost > 0) {
-            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), lost);
+        long more = Math.max(attempt.progress().takeLostNanos(), quietNanosLeft(attempt));
+        if (more > 0) {
+            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), more);
         } else {
             LOG.debug("{} does not answer", attempt);
             attempts.endUnanswered(attempt.address(), attempt.progress());
             leaveSuspect("It did not answer");
             seekLater();
         }
+    }
+
+    /**
+     * Returns how long a quiet session still waits at a node that has accepted the TCP connection. After a failover,
+     * that node may have a whole fleet to answer. At the last address, the grace period may be running.
+     */
+    private long quietNanosLeft(Connection attempt) {
+        boolean isPatient = isQuiet()
+                && attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0
+                && !attempt.route().equals(keeper.routes().session());
+        return isPatient ? attemptAt + keeper.timers().quietPatience() - now() : 0;
     }
 
     void welcome(Welcome welcome) {
@@ -226,11 +257,16 @@ final class LeaderSearch {
         candidates.learn(notLeader.getMembersList());
         String seen = "the node " + leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
+        boolean isElecting = notLeader.getLeaderAddress().isEmpty();
         leave("It does not lead");
         if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
             from.progress().passOver();
         }
-        seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());
+        if (isElecting && isQuiet()) {
+            postpone(TimeUnit.MILLISECONDS.toNanos(Backoff.whileQuiet()));
+        } else {
+            seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());
+        }
     }
 
     /**

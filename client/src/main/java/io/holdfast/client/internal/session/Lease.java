@@ -40,6 +40,7 @@ final class Lease {
 
     private volatile long restEnd;
     private long answersSinceRest = ACTIVE_ANSWERS;
+    private volatile boolean isQuiet;
 
     private record Sent(long nonce, long at) {}
 
@@ -94,6 +95,7 @@ final class Lease {
             if (sent.nonce() == nonce) {
                 lastAnswered = sent;
                 answersSinceRest++;
+                isQuiet = false;
                 if (sent.at() - validFrom > 0) {
                     validFrom = sent.at();
                 }
@@ -112,25 +114,34 @@ final class Lease {
             restEnd = lastAnswered.at() + nanos;
             validFrom = restEnd;
             answersSinceRest = 0;
+            isQuiet = true;
         }
     }
 
-    /** Ends the rest, and declines those that are on their way. Returns whether one was in progress. */
-    synchronized boolean endRest(long now) {
+    /** Ends the rest, and declines those that are on their way. */
+    synchronized void endRest(long now) {
         idleFrom = NO_NONCE;
-        boolean rests = restEnd - now > 0;
-        if (rests) {
+        if (restEnd - now > 0) {
             restEnd = now;
             validFrom = now;
         }
-        return rests;
     }
 
-    /** Ends the rest like {@link #endRest}, and lets the next keep-alive request none. */
+    /**
+     * Ends the rest like {@link #endRest}, and lets the next keep-alive request none. Returns whether the session
+     * thread may sleep.
+     */
     synchronized boolean use(long now) {
-        boolean rested = endRest(now);
+        boolean maySleep = isQuiet || restEnd - now > 0;
+        endRest(now);
+        isQuiet = false;
         used = true; // last, because other threads skip this method when they see it
-        return rested;
+        return maySleep;
+    }
+
+    /** Returns whether the last answer has granted a rest, and the session was not used since. */
+    boolean isQuiet() {
+        return isQuiet;
     }
 
     boolean isUsed() {

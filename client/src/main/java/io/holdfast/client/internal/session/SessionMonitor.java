@@ -26,7 +26,7 @@ final class SessionMonitor {
     private long lastCheck;
     private long resumedAt;
 
-    /** The next check, if it waits for the end of a rest. */
+    /** The next check, if it waits for the end of a rest, or for the search of a quiet session. */
     private @Nullable Future<?> afterRest;
 
     SessionMonitor(
@@ -51,10 +51,12 @@ final class SessionMonitor {
     /** Records that a node has accepted the session now. The silence of an earlier node does not count. */
     void resumed() {
         resumedAt = now();
+        restEnded();
     }
 
-    /** Resumes the periodic checks after a rest that has ended early. */
+    /** Resumes the periodic checks and the search after a rest that has ended early. */
     void restEnded() {
+        search.hurry();
         Future<?> late = afterRest;
         if (late != null) {
             afterRest = null;
@@ -103,6 +105,8 @@ final class SessionMonitor {
                 keepAlives.rest();
                 search.endCheck();
                 afterRest = keeper.schedule(this::tick, rest);
+            } else if (search.welcomed() == null && search.isQuiet()) {
+                afterRest = keeper.schedule(this::tick, keepAlives.timers().grace());
             } else {
                 keeper.later(this::tick, nanosUntilCheck());
             }
