@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class RowRing {
 
     /** Allocates that many bytes; at least 2 KiB. */
     RowRing(int bytes) {
-        memory = ByteBuffer.allocateDirect(bytes);
+        memory = ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
         buckets = bytes / BYTES_PER_BUCKET;
         ringBytes = buckets * (BYTES_PER_BUCKET - BUCKET_BYTES);
         clear();
@@ -55,7 +56,7 @@ final class RowRing {
 
     /** Adds a row that {@link #get} has not found, and that was read from the store. */
     void add(Key key, byte[] value) {
-        int bytes = HEADER_BYTES + key.length() + value.length;
+        int bytes = room(key, value.length);
         if (bytes > MAX_ROW_BYTES) {
             return;
         }
@@ -81,7 +82,7 @@ final class RowRing {
         }
         int at = offset(position(slot));
         byte[] value = change.value();
-        if (value != null && value.length <= memory.getShort(at + Short.BYTES)) {
+        if (value != null && room(change.key, value.length) <= room(change.key, memory.getShort(at + Short.BYTES))) {
             setValue(at, change.key, value);
             return;
         }
@@ -89,6 +90,11 @@ final class RowRing {
         if (value != null) {
             add(change.key, value);
         }
+    }
+
+    /** Returns the bytes of a row in the ring. The padding lets most rows stay in place when a number in them grows. */
+    private static int room(Key key, int valueBytes) {
+        return (HEADER_BYTES + key.length() + valueBytes + Long.BYTES - 1) & -Long.BYTES;
     }
 
     private void setValue(int at, Key key, byte[] value) {

@@ -38,6 +38,18 @@ class EncodedRowsTest {
     }
 
     @Test
+    void rowThatGrowsByAByte_evictsNoOther() {
+        RowRing ring = new RowRing(2 << 10);
+        List<Key> keys =
+                IntStream.range(0, 12).mapToObj(i -> Key.of((byte) 1, i)).toList();
+        keys.forEach(key -> ring.add(key, new byte[100]));
+
+        keys.stream().skip(6).forEach(key -> ring.update(new Store.Change(key.bytes(), new byte[101])));
+
+        assertThat(keys).allMatch(key -> ring.get(key) != null);
+    }
+
+    @Test
     void rowsInUse_needNoReadOfTheStore() {
         Store below = new MemoryStore();
         Store store = new BufferedStore(below, new StoreMemory(100, 4 << 20));
