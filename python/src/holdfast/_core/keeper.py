@@ -154,6 +154,8 @@ class Keeper:
             elif heartbeat and heartbeat.rest_end and not self._shield.spent:
                 timeout = max(0, heartbeat.rest_end - time.monotonic())
             self._ledger.deliver(stream.written)  # last, because the callers need the GIL, which `poll` releases
+        elif self._rest_end:
+            timeout = min(timeout, max(0, self._rest_end - time.monotonic()))
         elif self.search.due > self._now:
             timeout = min(timeout, self.search.due - self._now)
         if stream and heartbeat and self._may_lend(stream):

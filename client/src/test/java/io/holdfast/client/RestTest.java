@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.lock.LockHandle;
+import io.holdfast.client.lock.SharedLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -124,34 +125,66 @@ class RestTest {
     }
 
     @Test
-    void nodeThatDoesNotAnswer_keepsOneAttemptOfAQuietClient_untilACall() throws InterruptedException {
+    void wait_afterAKilledLeader_needsNoOtherCall() throws InterruptedException {
+        SharedLock lock = client.lock("lock");
+        lock.acquire().release();
+        cluster.await(() -> cluster.keepAliveStreams() == 1);
+        awaitRest();
+        killLeaderDuringRest();
+        assertThat(lock.acquire().isHeld()).isTrue();
+    }
+
+    @Test
+    void frozenNode_keepsAnAttemptAfterTheGracePeriod_untilAUse() throws InterruptedException {
         beginShortRest();
         cluster.freeze(1);
         cluster.kill(0);
-        await().until(() -> cluster.unansweredHellos.get() == 1);
-        await().during(Duration.ofMillis(1_500)).until(() -> cluster.unansweredHellos.get() == 1);
+        await().until(() -> cluster.unansweredHellos.get() > 0);
+        await().during(Duration.ofSeconds(2)).until(() -> cluster.unansweredHellos.get() <= 2);
 
         client.state();
 
+        await().until(() -> cluster.unansweredHellos.get() > 2);
+    }
+
+    @Test
+    void frozenNode_isLeftSoonWithinTheGracePeriod() throws InterruptedException {
+        cluster.graceMillis = 100_000;
+        cluster.breakStreams();
+        beginShortRest();
+        cluster.freeze(1);
+        cluster.kill(0);
         await().until(() -> cluster.unansweredHellos.get() > 1);
     }
 
     @Test
-    void election_getsAtMostTwoAttemptsASecondFromAQuietClient() throws InterruptedException {
+    void outage_endsTheSessionWithItsTtl() throws InterruptedException {
+        cluster.ttlMillis = 2_000;
+        cluster.breakStreams();
+        beginShortRest();
+        cluster.kill(1);
+        cluster.kill(0);
+        await().until(() -> client.sessionId() == 0);
+    }
+
+    @Test
+    void election_getsAtMostTwoAttemptsASecondAfterTheGracePeriod() throws InterruptedException {
         beginShortRest();
         int hellos = cluster.hellos();
         cluster.lead(-1);
         cluster.breakStreams();
         cluster.await(() -> cluster.hellos() > hellos);
+        await().pollDelay(GRACE).until(() -> true);
         long begun = System.nanoTime();
-        cluster.await(() -> cluster.hellos() > hellos + 4);
+        int earlier = cluster.hellos();
+        cluster.await(() -> cluster.hellos() > earlier + 3);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
     }
 
     private void beginShortRest() throws InterruptedException {
         client.state();
         cluster.await(() -> cluster.keepAliveStreams() == 1);
-        cluster.restMillis = 2_000;
+        cluster.restMillis = 1_000;
         cluster.await(() -> cluster.keepAliveStreams() == 0);
         cluster.restMillis = 0;
     }

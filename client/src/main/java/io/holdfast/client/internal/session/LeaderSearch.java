@@ -111,10 +111,15 @@ final class LeaderSearch {
         connection = attempt;
     }
 
-    /** Returns whether nothing waits for the session, which has rested. */
+    /** Returns whether the session has no connection, and was not used since its last rest. */
     boolean isQuiet() {
         Lease lease = keeper.current().lease();
-        return lease != null && lease.isQuiet() && !keeper.isClosing();
+        return !welcomed && lease != null && lease.isQuiet() && !keeper.isClosing();
+    }
+
+    /** Returns whether a quiet session has missed its grace period, so that only its TTL is left to meet. */
+    private boolean hasTime() {
+        return isQuiet() && keeper.current().state() == SessionState.SUSPENDED;
     }
 
     private void postpone(long nanos) {
@@ -225,10 +230,10 @@ final class LeaderSearch {
 
     /**
      * Returns how long a quiet session still waits at a node that has accepted the TCP connection. After a failover,
-     * that node may have a whole fleet to answer. At the last address, the grace period may be running.
+     * that node may have a whole fleet to answer. The node at the last address is more likely frozen.
      */
     private long quietNanosLeft(Connection attempt) {
-        boolean isPatient = isQuiet()
+        boolean isPatient = hasTime()
                 && attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0
                 && !attempt.route().equals(keeper.routes().session());
         return isPatient ? attemptAt + keeper.timers().quietPatience() - now() : 0;
@@ -262,7 +267,7 @@ final class LeaderSearch {
         if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
             from.progress().passOver();
         }
-        if (isElecting && isQuiet()) {
+        if (isElecting && hasTime()) {
             postpone(TimeUnit.MILLISECONDS.toNanos(Backoff.whileQuiet()));
         } else {
             seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());

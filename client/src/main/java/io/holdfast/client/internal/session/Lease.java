@@ -148,6 +148,11 @@ final class Lease {
         return used;
     }
 
+    /** Returns the time at which the lease is lost without a further answer. */
+    long end() {
+        return validFrom + ttlNanos;
+    }
+
     /** Returns the end of the current or last rest, or the time of the opening. */
     long restEnd() {
         return restEnd;

@@ -329,6 +329,7 @@ public final class Session {
         } else {
             StackSpace.requireToWait();
         }
+        use();
         enqueue(pending, bounded, sends);
     }
 

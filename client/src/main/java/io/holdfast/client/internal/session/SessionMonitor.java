@@ -58,7 +58,7 @@ final class SessionMonitor {
     void restEnded() {
         search.hurry();
         Future<?> late = afterRest;
-        if (late != null) {
+        if (late != null && !search.isQuiet()) {
             afterRest = null;
             late.cancel(false);
             skipRest();
@@ -105,8 +105,8 @@ final class SessionMonitor {
                 keepAlives.rest();
                 search.endCheck();
                 afterRest = keeper.schedule(this::tick, rest);
-            } else if (search.welcomed() == null && search.isQuiet()) {
-                afterRest = keeper.schedule(this::tick, keepAlives.timers().grace());
+            } else if (search.isQuiet()) {
+                afterRest = keeper.schedule(this::tick, nanosUntilQuietCheck());
             } else {
                 keeper.later(this::tick, nanosUntilCheck());
             }
@@ -114,6 +114,12 @@ final class SessionMonitor {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             tickLater();
         }
+    }
+
+    /** Returns the grace period, or less if the lease ends before. */
+    private long nanosUntilQuietCheck() {
+        Lease lease = keeper.current().lease();
+        return lease == null ? 1 : Math.max(1, Math.min(lease.graceNanos(), lease.end() - now()));
     }
 
     /** Returns half an interval of the keep-alives, or less if the leader is silent. */
