@@ -45,11 +45,6 @@ final class Backoff {
         return hints++ < HINTS_AT_ONCE ? 0 : afterFailure();
     }
 
-    /** Returns the milliseconds for which a session that has rested leaves the nodes to their election. */
-    static long whileQuiet() {
-        return ThreadLocalRandom.current().nextLong(MOST_MILLIS_WHEN_DOWN / 2, MOST_MILLIS_WHEN_DOWN);
-    }
-
     /** Returns the time limit of an attempt in milliseconds. */
     long patienceMillis(boolean isResuming, int addresses) {
         int rounds = failures / Math.max(2, 2 * addresses);

@@ -38,6 +38,7 @@ final class LeaderSearch {
     private final Backoff backoff = new Backoff();
     private final ConnectAttempts attempts;
     private final SuccessorCheck successor;
+    private final QuietPace quiet;
     private @Nullable Connection connection;
     /** The last connection to a leader. Its end would begin the grace period, which a slow search could miss. */
     private @Nullable Connection former;
@@ -62,6 +63,7 @@ final class LeaderSearch {
         this.channels = channels;
         this.events = events;
         this.successor = new SuccessorCheck(keeper, channels);
+        this.quiet = new QuietPace(keeper);
         this.candidates = new LeaderCandidates(options.addresses());
     }
 
@@ -86,13 +88,13 @@ final class LeaderSearch {
             return;
         }
         Session session = keeper.current();
+        long rest = quiet.restLeft(now());
+        if (rest > 0) {
+            postpone(rest);
+            return;
+        }
         Lease lease = session.lease();
         if (lease != null) {
-            long rest = lease.restEnd() - now();
-            if (rest > 0 && isQuiet()) {
-                postpone(rest); // the grace period does not begin before, and the rests of a fleet end one by one
-                return;
-            }
             lease.endRest(now());
         }
         isPostponed = false;
@@ -113,13 +115,7 @@ final class LeaderSearch {
 
     /** Returns whether the session has no connection, and was not used since its last rest. */
     boolean isQuiet() {
-        Lease lease = keeper.current().lease();
-        return !welcomed && lease != null && lease.isQuiet() && !keeper.isClosing();
-    }
-
-    /** Returns whether a quiet session has missed its grace period, so that only its TTL is left to meet. */
-    private boolean hasTime() {
-        return isQuiet() && keeper.current().state() == SessionState.SUSPENDED;
+        return !welcomed && quiet.isQuiet();
     }
 
     private void postpone(long nanos) {
@@ -217,7 +213,7 @@ final class LeaderSearch {
         if (!isCurrent(attempt) || welcomed) {
             return;
         }
-        long more = Math.max(attempt.progress().takeLostNanos(), quietNanosLeft(attempt));
+        long more = Math.max(attempt.progress().takeLostNanos(), attemptAt + quiet.patience(attempt) - now());
         if (more > 0) {
             attemptTimeout = keeper.schedule(() -> attemptOver(attempt), more);
         } else {
@@ -226,17 +222,6 @@ final class LeaderSearch {
             leaveSuspect("It did not answer");
             seekLater();
         }
-    }
-
-    /**
-     * Returns how long a quiet session still waits at a node that has accepted the TCP connection. After a failover,
-     * that node may have a whole fleet to answer. The node at the last address is more likely frozen.
-     */
-    private long quietNanosLeft(Connection attempt) {
-        boolean isPatient = hasTime()
-                && attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0
-                && !attempt.route().equals(keeper.routes().session());
-        return isPatient ? attemptAt + keeper.timers().quietPatience() - now() : 0;
     }
 
     void welcome(Welcome welcome) {
@@ -262,13 +247,13 @@ final class LeaderSearch {
         candidates.learn(notLeader.getMembersList());
         String seen = "the node " + leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
-        boolean isElecting = notLeader.getLeaderAddress().isEmpty();
         leave("It does not lead");
         if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
             from.progress().passOver();
         }
-        if (isElecting && hasTime()) {
-            postpone(TimeUnit.MILLISECONDS.toNanos(Backoff.whileQuiet()));
+        long pause = notLeader.getLeaderAddress().isEmpty() ? quiet.pauseForElection() : 0;
+        if (pause > 0) {
+            postpone(pause);
         } else {
             seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());
         }

@@ -49,11 +49,6 @@ record SessionTimers(long ttl, long grace, long confirm) {
         return Math.max(1, Math.min(MOST_SILENCE, grace / 5 * 3)) + 2 * confirm;
     }
 
-    /** Returns the time for which a session that has rested waits for the answer to {@code Hello}. */
-    long quietPatience() {
-        return ttl / 3;
-    }
-
     /** Returns the time without any bytes after which the session's connection has failed. */
     long dropped() {
         return grace / 4 * 3 + confirm;
