@@ -11,6 +11,7 @@ from h2 import config, connection, events, settings
 from holdfast import errors
 from holdfast._core import pb
 from holdfast._core.ledger import command_request, nest
+from holdfast._core.search import Search
 from holdfast._core.settings import Settings
 from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
@@ -207,3 +208,17 @@ def test_unsent_calls_are_bounded_and_can_be_withdrawn(connect, mute):
     with pytest.raises(errors.WaitCancelledError):
         first.result()
     assert first.withdrawn
+
+
+def test_search_prefers_a_relay_after_a_balancer_has_led_to_an_unreachable_leader():
+    members = [pb.Member(node="n1", address="n1:1")]
+    hint = pb.NotLeader(leader_address="n1:1", members=members, relays=True)
+    balancer, search = Route("lb:1"), Search(("lb:1",))
+    search.redirected(balancer, hint)
+    assert search.next(0) == Route("n1:1")
+    search.results[Route("n1:1")] = "no answer"
+    search.welcomed(balancer, pb.Welcome(node="n1", members=members), 0)
+
+    search.redirected(balancer, hint)
+
+    assert search.next(1) == Route("n1:1", "lb:1")

@@ -26,6 +26,7 @@ class Search:
         """Addresses at which another cluster has answered the last attempt."""
         self._endpoints = endpoints
         self._reached: set[str] = set()
+        self._is_outside = False
         self._plan = self.routes()
         self._tried: set[Route] = set()
         self._pause = 0.0
@@ -60,12 +61,16 @@ class Search:
         if address := answer.leader_address:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:
-                routes.insert(0 if self.leader and self.leader.relay else 1, Route(address, source.entry))
+                prefers_relay = self._is_outside or (self.leader and self.leader.relay)
+                routes.insert(0 if prefers_relay else 1, Route(address, source.entry))
             self._plan[:0] = routes
 
     def welcomed(self, route: Route, welcome: pb.Welcome, now: float) -> None:
         self.learn(welcome.members)
         self._reached.add(route.entry)
+        # A balancer may have led to the leader by chance, after its own address had failed.
+        has_failed = Route(self.members.get(welcome.node, "")) in self.results
+        self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self.leader = route
         self._plan, self._tried = self.routes(), set()
         self.results, self.strangers = {}, set()

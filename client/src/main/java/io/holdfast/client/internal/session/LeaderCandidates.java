@@ -151,9 +151,11 @@ final class LeaderCandidates {
         learn(accepted.getMembersList());
         reached(route);
         boolean isOutside = learned.stream().noneMatch(member -> reached.contains(member.getAddress()));
-        prefersRelays = isOutside && (prefersRelays || (route.isRelayed() && unreachable.containsKey(route.address())));
         welcome = accepted;
         session = route;
+        // A balancer may have led to the leader by chance, after its own address had failed.
+        prefersRelays = isOutside
+                && (prefersRelays || unreachable.containsKey(routes().toLeader().address()));
         suspectUntil.remove(route);
         unreachable.clear();
         unprovenAfter = null;
@@ -163,6 +165,13 @@ final class LeaderCandidates {
     void disconnected(long now) {
         if (routes().isIndirect()) {
             delayUnproven(now, prefersRelays ? SUSPECT_NANOS : HEAD_START_NANOS);
+        }
+    }
+
+    /** Keeps the way to a leader whose connection has ended early. A search behind a balancer takes far longer. */
+    void endedEarly() {
+        if (routes().isIndirect()) {
+            hint(routes().toLeader());
         }
     }
 

@@ -321,7 +321,11 @@ final class LeaderSearch {
         if (welcomed && lived) {
             againFromHere("It broke");
         } else {
+            boolean wasWelcomed = welcomed;
             leaveSuspect("It broke");
+            if (wasWelcomed) {
+                candidates.endedEarly();
+            }
             seekLater();
         }
     }

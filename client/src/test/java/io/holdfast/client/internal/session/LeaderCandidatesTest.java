@@ -121,6 +121,29 @@ class LeaderCandidatesTest {
     }
 
     @Test
+    void unreachableLeader_isNotTriedAgain_afterTheBalancerHasLedToIt() {
+        askFollower("n3:1", true);
+        fail(SILENT);
+        outside.welcomed(outside.next(now), welcome("n3"));
+        outside.disconnected(now);
+
+        askFollower("n3:1", true);
+
+        assertThat(outside.next(now)).isEqualTo(new Route("n3:1", "lb:1"));
+    }
+
+    @Test
+    void leader_isReachedThroughARelay_afterItsConnectionHasEndedEarly() {
+        outside.welcomed(BALANCER, welcome("n3"));
+        outside.suspect(BALANCER, now);
+        outside.disconnected(now);
+
+        outside.endedEarly();
+
+        assertThat(outside.next(now)).isEqualTo(new Route("n3:1", "lb:1"));
+    }
+
+    @Test
     void relays_areNotPreferred_afterAMemberWasReachedDirectly() {
         connectThroughRelay();
         outside.welcomed(direct("n1:1"), welcome("n1"));
