@@ -3,6 +3,7 @@ package io.holdfast.client.internal.session;
 
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.protocol.v1.NotLeader;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -125,6 +126,14 @@ final class ConnectAttempts {
                 ? "the node did not answer Hello: it is overloaded or suspended, or leads and cannot reach a "
                         + "majority of the nodes"
                 : progress.step().unanswered();
+    }
+
+    /** Describes the answer of a node that does not lead, without a subject. */
+    static String leaderText(NotLeader notLeader) {
+        return notLeader.getLeaderAddress().isEmpty()
+                ? "does not lead, and knows no leader: too few nodes run or reach each other, or an election is "
+                        + "under way"
+                : "does not lead, and names " + notLeader.getLeaderAddress() + " as the leader";
     }
 
     /** Returns whether an attempt at each of the addresses has ended. */

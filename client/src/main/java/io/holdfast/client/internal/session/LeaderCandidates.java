@@ -168,7 +168,7 @@ final class LeaderCandidates {
         }
     }
 
-    /** Keeps the way to a leader whose connection has ended early. A search behind a balancer takes far longer. */
+    /** Tries the same leader again after its connection has ended early. A search behind a balancer is slow. */
     void endedEarly() {
         if (routes().isIndirect()) {
             hint(routes().toLeader());

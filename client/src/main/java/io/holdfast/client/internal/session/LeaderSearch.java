@@ -2,15 +2,11 @@
 package io.holdfast.client.internal.session;
 
 import io.grpc.Status;
-import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.Route;
-import io.holdfast.protocol.Limits;
-import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
-import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.Welcome;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +99,7 @@ final class LeaderSearch {
         welcomed = false;
         Connection attempt;
         try {
-            attempt = Connection.open(route, channels, session, hello(session), events, options.nanoTime());
+            attempt = Connection.open(route, channels, session, Hellos.of(keeper), events, options.nanoTime());
         } catch (IllegalArgumentException e) {
             unusable(route, String.valueOf(e.getMessage()));
             return;
@@ -148,29 +144,9 @@ final class LeaderSearch {
         }
     }
 
-    private Hello hello(Session session) {
-        Hello.Builder hello = Hello.newBuilder()
-                .setVersion(1)
-                .setClientName(options.clientName())
-                .setHost(options.hostName())
-                .setTtlMillis(Timeouts.millis(options.ttl()))
-                .setAcknowledgesAtOnce(true)
-                .setAcceptsNotices(true)
-                .setCluster(keeper.cluster().id());
-        SessionKey key = session.key();
-        SessionKey lost = session.lost();
-        if (key != null) {
-            hello.setResume(key);
-        } else if (lost != null) {
-            hello.setLostSession(lost).addAllLostReceived(session.lostReceived());
-            keeper.keptTags().stream().limit(Limits.KEPT_TAGS).forEach(hello::addKeptTags);
-        }
-        return hello.build();
-    }
-
     /** Checks whether another node has replaced the leader, and moves there if so. */
     void checkSuccessor() {
-        successor.begin(hello(keeper.current()), routes(), now());
+        successor.begin(Hellos.of(keeper), routes(), now());
     }
 
     /** Ends that check, because the leader has answered. */
@@ -245,7 +221,7 @@ final class LeaderSearch {
             return;
         }
         candidates.learn(notLeader.getMembersList());
-        String seen = "the node " + leaderText(notLeader);
+        String seen = "the node " + ConnectAttempts.leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
         leave("It does not lead");
         if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
@@ -276,13 +252,6 @@ final class LeaderSearch {
             keeper.replacedBy(other);
         }
         seekLater();
-    }
-
-    private static String leaderText(NotLeader notLeader) {
-        return notLeader.getLeaderAddress().isEmpty()
-                ? "does not lead, and knows no leader: too few nodes run or reach each other, or an election is "
-                        + "under way"
-                : "does not lead, and names " + notLeader.getLeaderAddress() + " as the leader";
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * to the session thread and is not thread-safe.
  */
 final class QuietPace {
-    /** The same bound as for a cluster that is down. */
+    /** Upper bound for a pause. A client tries at least once a second, as it does while the cluster is down. */
     private static final long MOST_PAUSE = 1_000_000_000;
 
     private final SessionKeeper keeper;
@@ -24,7 +24,7 @@ final class QuietPace {
         return lease != null && lease.isQuiet() && !keeper.isClosing();
     }
 
-    /** Returns the rest that is left, if positive. No grace period begins in it, and a fleet's rests end one by one. */
+    /** Returns the remaining time of the rest; not positive if there is none. No grace period begins during a rest. */
     long restLeft(long now) {
         Lease lease = keeper.current().lease();
         return lease != null && isQuiet() ? lease.restEnd() - now : 0;
