@@ -6,7 +6,6 @@ import io.holdfast.statemachine.store.Table.Buffering;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -203,8 +202,7 @@ public final class BufferedStore implements Store {
         }
         if (!buffer.isEmpty()) {
             List<Change> changes = new ArrayList<>(buffer.values());
-
-            changes.sort(Comparator.comparing(change -> change.key)); // RocksDB inserts ascending keys faster
+            changes.sort((one, other) -> one.key.compareTo(other.key)); // RocksDB inserts ascending keys faster
             try {
                 store.write(changes);
             } catch (StoreException e) {
@@ -212,7 +210,7 @@ public final class BufferedStore implements Store {
                 throw e;
             }
             changes.forEach(encoded::update);
-            buffer = new LinkedHashMap<>(); // clear() would take time for the whole capacity
+            buffer = new LinkedHashMap<>(2 * changes.size()); // clear() would take time for the greatest capacity
         }
         Arrays.fill(counts, 0);
         bytes = 0;

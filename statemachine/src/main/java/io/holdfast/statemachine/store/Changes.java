@@ -83,6 +83,6 @@ final class Changes {
 
     void clear() {
         sorted.clear();
-        changes = new LinkedHashMap<>();
+        changes = new LinkedHashMap<>(2 * changes.size()); // the next entry is probably as large
     }
 }

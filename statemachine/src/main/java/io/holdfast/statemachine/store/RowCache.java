@@ -14,12 +14,22 @@ import org.jspecify.annotations.Nullable;
  * Cache of decoded rows. The number of rows and the sum of their weights are limited. A row counts for the user that
  * has loaded or written it last. In a full cache, the user with the largest share loses its least recently used row.
  * The cache never changes a result.
+ *
+ * <p>That user's further small rows enter only when they are loaded again soon. Otherwise each use of a large state
+ * would evict a row, and the collector would copy the new one for nothing.
  */
 final class RowCache {
     /** Bytes that a row takes in addition to its weight: key, entry and message object. */
     private static final int OVERHEAD_BYTES = 200;
     /** A row is not cached if it is heavier than the limit divided by this number: it would evict too many others. */
     private static final int MAX_SHARE = 3;
+
+    private static final int SMALL_ROW_BYTES = 1 << 10;
+
+    /** Latest rows that were loaded and not admitted, by their hashes. A command often reads a row twice. */
+    private final @Nullable Visitor[] visitors = new Visitor[64];
+    /** Hashes of the keys of earlier visitors. */
+    private final int[] seen;
 
     private final Map<Key, Entry> rows = new LinkedHashMap<>();
     private final Map<Long, Share> shares = new TreeMap<>();
@@ -28,6 +38,8 @@ final class RowCache {
     private final long maxWeight;
     private final int maxRows;
     private long weight;
+
+    private record Visitor(Key key, MessageLite row) {}
 
     /** Node of a ring. A map for each user would keep its greatest capacity, and need a second search for each read. */
     private static class Link {
@@ -76,24 +88,49 @@ final class RowCache {
     RowCache(long maxWeight, int maxRows) {
         this.maxRows = maxRows;
         this.maxWeight = maxWeight;
+        this.seen = new int[maxRows + 1];
     }
 
     @Nullable
     MessageLite get(Key key) {
         Entry entry = rows.get(key);
         if (entry == null) {
-            return null;
+            Visitor visitor = visitor(key);
+            return visitor == null ? null : visitor.row;
         }
         entry.moveBefore(entry.share);
         return entry.row;
     }
 
     /**
-     * Adds a row, or replaces it.
+     * Offers a row that {@link #get} has not found, and that was read from the store.
      *
      * @param rowWeight approximate number of bytes that the row and its key take on the heap
      */
+    void load(Key key, MessageLite row, long rowWeight, long user) {
+        int slot = slot(key, seen.length);
+        if (isAdmittedAtOnce(rowWeight, user) || seen[slot] == key.hashCode()) {
+            add(key, row, rowWeight, user);
+        } else {
+            seen[slot] = key.hashCode();
+            visitors[slot(key, visitors.length)] = new Visitor(key, row);
+        }
+    }
+
+    /** Offers a row that was written. It replaces the cached one. */
     void put(Key key, MessageLite row, long rowWeight, long user) {
+        removeVisitor(key);
+        if (isAdmittedAtOnce(rowWeight, user) || rows.containsKey(key)) {
+            add(key, row, rowWeight, user);
+        }
+    }
+
+    private boolean isAdmittedAtOnce(long rowWeight, long user) {
+        boolean hasRoom = rows.size() < maxRows && weight + OVERHEAD_BYTES + rowWeight <= maxWeight;
+        return hasRoom || rowWeight > SMALL_ROW_BYTES || rows.isEmpty() || bySize.last().user != user;
+    }
+
+    private void add(Key key, MessageLite row, long rowWeight, long user) {
         if (rowWeight > maxWeight / MAX_SHARE) {
             remove(key);
             return;
@@ -113,7 +150,23 @@ final class RowCache {
     }
 
     void remove(Key key) {
+        removeVisitor(key);
         forget(rows.remove(key));
+    }
+
+    private @Nullable Visitor visitor(Key key) {
+        Visitor visitor = visitors[slot(key, visitors.length)];
+        return visitor != null && visitor.key.equals(key) ? visitor : null;
+    }
+
+    private void removeVisitor(Key key) {
+        if (visitor(key) != null) {
+            visitors[slot(key, visitors.length)] = null;
+        }
+    }
+
+    private static int slot(Key key, int slots) {
+        return Math.floorMod(key.hashCode(), slots);
     }
 
     private void forget(@Nullable Entry entry) {

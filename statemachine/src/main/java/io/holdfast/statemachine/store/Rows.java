@@ -211,7 +211,7 @@ public final class Rows implements View {
         }
         R row = table.parse(bytes);
         if (isKept && table.buffering != Buffering.UNCACHED) {
-            cache.put(key, row, table.weight().heapBytes(row, key.length() + bytes.length), user);
+            cache.load(key, row, table.weight().heapBytes(row, key.length() + bytes.length), user);
         }
         return row;
     }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.statemachine.rows.NameRow;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowCacheTest {
     private static final int ROW_BYTES = 10_000;
+    private static final int SMALL_ROWS = 100;
 
     private final RowCache cache = new RowCache(10 * ROW_BYTES, StoreMemory.DEFAULT.cacheRows());
 
@@ -52,13 +54,65 @@ class RowCacheTest {
     }
 
     @Test
-    void smallRows_areLimitedByTheirNumber() {
-        RowCache large = new RowCache(Long.MAX_VALUE, StoreMemory.DEFAULT.cacheRows());
-        for (int i = 0; i <= StoreMemory.DEFAULT.cacheRows(); i++) {
-            large.put(key(i), row(i), 1, 0);
+    void rowsThatAreUsedOnce_evictNoneOfTheirUser() {
+        RowCache full = fullOfSmallRows();
+        for (int i = SMALL_ROWS; i < 10 * SMALL_ROWS; i++) {
+            full.load(key(i), row(i), 1, 0);
+            assertThat(full.get(key(i))).isEqualTo(row(i));
+            full.put(key(i), row(-i), 1, 0);
+            assertThat(full.get(key(i))).isNull();
         }
-        assertThat(large.get(key(0))).isNull();
-        assertThat(large.get(key(1))).isEqualTo(row(1));
+        assertThat(IntStream.range(0, SMALL_ROWS)).allMatch(i -> row(i).equals(full.get(key(i))));
+    }
+
+    @Test
+    void rowThatIsLoadedAgain_evictsTheOldest() {
+        RowCache full = fullOfSmallRows();
+        full.load(key(-1), row(1), 1, 0);
+        full.put(key(-1), row(2), 1, 0);
+        full.load(key(-1), row(2), 1, 0);
+        full.put(key(-1), row(3), 1, 0);
+        assertThat(full.get(key(-1))).isEqualTo(row(3));
+        assertThat(full.get(key(0))).isNull();
+        assertThat(full.get(key(1))).isEqualTo(row(1));
+    }
+
+    @Test
+    void rowOfASmallerUser_entersAtOnce() {
+        RowCache full = fullOfSmallRows();
+        full.put(key(-1), row(1), 1, 7);
+        assertThat(full.get(key(-1))).isEqualTo(row(1));
+        assertThat(full.get(key(0))).isNull();
+    }
+
+    @Test
+    void anyUse_findsTheLatestRowOrNone() {
+        Random random = new Random(1);
+        RowCache small = new RowCache(2 * ROW_BYTES, 20);
+        NameRow[] stored = new NameRow[200];
+        for (int step = 0; step < 100_000; step++) {
+            int i = random.nextInt(stored.length);
+            long weight = random.nextInt(10) == 0 ? random.nextInt(ROW_BYTES) : 10;
+            long user = random.nextInt(20) / 19;
+            if (small.get(key(i)) != null) {
+                assertThat(small.get(key(i))).isSameAs(stored[i]);
+            } else if (stored[i] != null) {
+                small.load(key(i), stored[i], weight, user);
+            }
+            if (step % 3 == 0) {
+                stored[i] = row(step);
+                small.put(key(i), stored[i], weight, user);
+            } else if (step % 7 == 0) {
+                stored[i] = null;
+                small.remove(key(i));
+            }
+        }
+    }
+
+    private static RowCache fullOfSmallRows() {
+        RowCache full = new RowCache(Long.MAX_VALUE, SMALL_ROWS);
+        IntStream.range(0, SMALL_ROWS).forEach(i -> full.load(key(i), row(i), 1, 0));
+        return full;
     }
 
     @Test
