@@ -87,9 +87,11 @@ public final class GrowthCommand implements Callable<Integer> {
         List<Long> dicts = Stream.generate(() -> bed.openObject(sessions.get(0), dict))
                 .limit(size.objects())
                 .toList();
+        // The windows are too short to fill the caches. Two further rounds replace the rows that only the first one
+        // reads.
         bed.fill(
                 sessions.get(0),
-                size.objects() + size.usedObjects(), // the windows are too short to read each used row once
+                size.objects() + 2 * size.usedObjects(),
                 i -> Commands.put(dicts.get(i % size.objects()), 0, Commands.binary(size.valueBytes())));
         return new State(size, bed, dicts, sessions, new ArrayList<>());
     }
