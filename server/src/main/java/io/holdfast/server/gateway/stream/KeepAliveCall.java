@@ -87,7 +87,7 @@ final class KeepAliveCall
             out.onNext(answer);
         } catch (Throwable e) { // the thread that applies entries must continue
             FatalErrors.rethrowIfFatal(e);
-            LOG.info("keep-alive stream failed session={}", session, e);
+            LOG.info("keep-alive stream failed session={}", SessionStream.logged(session), e);
             end(Status.INTERNAL.withDescription("The answer could not be sent."));
         }
     }
@@ -112,7 +112,7 @@ final class KeepAliveCall
                     out.onError(status.asRuntimeException());
                 } catch (Throwable e) {
                     FatalErrors.rethrowIfFatal(e);
-                    LOG.debug("keep-alive stream could not be ended session={}", session, e);
+                    LOG.debug("keep-alive stream could not be ended session={}", SessionStream.logged(session), e);
                 }
             }
         }

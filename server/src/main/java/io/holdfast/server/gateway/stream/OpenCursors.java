@@ -245,7 +245,7 @@ final class OpenCursors implements AutoCloseable {
     void closeUnused(long now) {
         open.forEach((number, each) -> {
             if (now - each.usedAt > UNUSED_NANOS) {
-                LOG.info("unused cursor closed session={}", each.stream.session());
+                LOG.info("unused cursor closed session={}", SessionStream.logged(each.stream.session()));
                 close(number, each);
             }
         });

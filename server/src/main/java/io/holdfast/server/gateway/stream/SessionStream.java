@@ -88,6 +88,11 @@ final class SessionStream implements UnopenedStreams.Stream {
         return session;
     }
 
+    /** Returns the value of {@code session=} in the log: the number, as clients and the command line show it. */
+    static @Nullable Long logged(@Nullable SessionId session) {
+        return session == null ? null : session.value();
+    }
+
     /** Notes the generation of streams at the time of Hello. */
     void begin(long current) {
         generation = current;
@@ -146,7 +151,7 @@ final class SessionStream implements UnopenedStreams.Stream {
 
     /** Ends the stream, because a request could not be handled. */
     void failed(RuntimeException failure) {
-        LOG.error("request failed session={}", session, failure);
+        LOG.error("request failed session={}", logged(session), failure);
         refuse("The server failed to handle this request. The log of the leader has the cause.", true);
     }
 
@@ -238,7 +243,7 @@ final class SessionStream implements UnopenedStreams.Stream {
      */
     void refuse(String detail, boolean retry) {
         if (shared.refusals().admits(session + detail)) {
-            LOG.info("stream refused session={} reason={}", session, detail);
+            LOG.info("stream refused session={} reason={}", logged(session), detail);
         }
         end(ServerFrame.newBuilder()
                 .setRefused(StreamRefused.newBuilder().setDetail(detail).setRetry(retry))
@@ -277,7 +282,7 @@ final class SessionStream implements UnopenedStreams.Stream {
      */
     void endSlow(String limit, String reason) {
         if (!isClosed() && endedSlow.compareAndSet(false, true)) {
-            LOG.warn("slow stream ended session={} reason={}", session, reason);
+            LOG.warn("slow stream ended session={} reason={}", logged(session), reason);
             shared.metrics().endedSlow(limit);
             runContained(() -> queue.end(Status.RESOURCE_EXHAUSTED.withDescription(reason)));
             // A transport ends the stream only after the data in its buffers, which a slow client does not read.
@@ -301,7 +306,7 @@ final class SessionStream implements UnopenedStreams.Stream {
     private void fail(Throwable cause) {
         FatalErrors.rethrowIfFatal(cause);
         if (failed.compareAndSet(false, true)) {
-            LOG.warn("stream failed session={}", session, cause);
+            LOG.warn("stream failed session={}", logged(session), cause);
             shared.metrics().streamFailed();
         }
         queue.end(false);
@@ -311,7 +316,7 @@ final class SessionStream implements UnopenedStreams.Stream {
                     .asRuntimeException());
         } catch (Throwable e) {
             FatalErrors.rethrowIfFatal(e);
-            LOG.debug("stream end not sent session={}", session, e);
+            LOG.debug("stream end not sent session={}", logged(session), e);
         }
         identity.closeConnection();
         release();
