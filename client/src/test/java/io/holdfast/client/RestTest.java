@@ -86,6 +86,16 @@ class RestTest {
         assertThat(client.sessionId()).isEqualTo(session);
     }
 
+    @Test
+    void killedLeader_isReplacedForAnAsynchronousCall() throws Exception {
+        SharedEvent event = client.event("event");
+        assertThat(event.isSet()).isFalse();
+        cluster.await(() -> cluster.keepAliveStreams() == 1);
+        awaitRest();
+        killLeaderDuringRest();
+        assertThat(event.isSetAsync().get(20, TimeUnit.SECONDS)).isFalse();
+    }
+
     private void killLeaderDuringRest() {
         int hellos = cluster.hellos();
         cluster.lead(1);
