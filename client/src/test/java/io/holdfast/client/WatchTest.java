@@ -26,6 +26,8 @@ import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.WatchEvent;
 import io.holdfast.protocol.v1.WatchResponse;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,23 @@ class WatchTest {
 
         assertThat(cluster.watchCalls.take().node()).isZero();
         assertThat(cluster.watchCalls.take().node()).isOne();
+    }
+
+    @Test
+    @Tag("slow")
+    void frozenNodes_getNoMoreTimeThanTheFirstSilentOne() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (FakeCluster one = new FakeCluster(1);
+                ServerSocket frozen = new ServerSocket(0, 0, loopback);
+                ServerSocket second = new ServerSocket(0, 0, loopback);
+                HoldfastClient other = HoldfastClient.connect(one.address(0) + ",127.0.0.1:" + frozen.getLocalPort()
+                        + ",127.0.0.1:" + second.getLocalPort())) {
+            other.changes("a").watch();
+            one.watchCalls.take();
+
+            // Times that double would add up to 21 s.
+            assertThat(one.watchCalls.poll(20, TimeUnit.SECONDS)).isNotNull();
+        }
     }
 
     @Test

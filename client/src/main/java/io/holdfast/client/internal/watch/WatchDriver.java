@@ -53,6 +53,10 @@ final class WatchDriver implements WatchCall.Events {
     private int callTicks;
     private int pauseTicks;
     private int silences;
+
+    /** Attempts in a row that got no connection in time. A frozen node causes them, and so does a very slow link. */
+    private int hangs;
+
     private boolean hasWarned;
 
     /** Index of the current route. */
@@ -129,6 +133,7 @@ final class WatchDriver implements WatchCall.Events {
         callTicks++;
         if (isServed()) {
             healing.working();
+            hangs = 0;
         }
         if (callTicks > FORGET_SILENCE_TICKS) {
             silences = 0;
@@ -137,7 +142,11 @@ final class WatchDriver implements WatchCall.Events {
             begin();
         } else if (current != null && isSilent(current)) {
             LOG.debug("node is silent; the watch moves route={} watch={}", current.link.route, spec);
-            silences = Math.min(silences + 1, MOST_DOUBLINGS);
+            if (current.link.isConnected()) {
+                silences = Math.min(silences + 1, MOST_DOUBLINGS);
+            } else {
+                hangs++;
+            }
             leave(true);
             tryNext();
         }
@@ -152,7 +161,8 @@ final class WatchDriver implements WatchCall.Events {
             current.quietTicks.set(0);
             return false;
         }
-        int patience = SILENT_TICKS << silences;
+        int rounds = Math.min(hangs / watches.routes().size(), MOST_DOUBLINGS);
+        int patience = SILENT_TICKS << (current.link.isConnected() ? silences : rounds);
         int quiet = current.quietTicks.incrementAndGet();
         return quiet > patience && (current.link.quietTicks.get() > patience || quiet > BUSY_FACTOR * patience);
     }

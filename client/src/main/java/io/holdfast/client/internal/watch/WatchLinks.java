@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.watch;
 
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.holdfast.client.internal.transport.Channels;
 import io.holdfast.client.internal.transport.Route;
@@ -35,6 +36,11 @@ final class WatchLinks {
         private Link(Route route, ManagedChannel channel) {
             this.route = route;
             this.channel = channel;
+        }
+
+        /** Returns whether a node has answered the handshake. */
+        boolean isConnected() {
+            return channel.getState(false) == ConnectivityState.READY;
         }
     }
 
