@@ -6,7 +6,7 @@ import pytest
 from commands import acquire, add, counter, get, number, opened, release
 from nodes import until
 
-from holdfast._core import keeper, pb
+from holdfast._core import keeper, pb, stale
 from holdfast._core.stream import Stream
 from holdfast._core.watch import WatchStream
 
@@ -46,6 +46,35 @@ def test_one_reachable_follower_is_enough(cluster, connect, name, monkeypatch):
     link.add_listener(lambda state: None)  # a session that rests has no second connection
     assert number(link.call(add(counter(link, name)))) == 1
     until(lambda: (heartbeat := link.keeper._heartbeat) and heartbeat._own_answer_at > 0)
+
+
+def test_stale_read_uses_a_relay_after_a_balancer_has_failed(endpoints, connect, name, monkeypatch):
+    def only_relays(settings, route, *more):
+        if not route.relay:
+            raise OSError("unreachable")
+        return Stream(settings, route, *more)
+
+    link = connect(endpoints.replace("127.0.0.1", "localhost"))
+    value = counter(link, name)
+    link.call(add(value))
+    monkeypatch.setattr(stale, "Stream", only_relays)
+    until(lambda: number(link.stale.read(get(value)).answer) == 1)
+
+
+def test_watch_follows_its_session_from_a_frozen_leader(cluster, connect, name, monkeypatch):
+    monkeypatch.setattr("holdfast._core.watch._SILENT_SECONDS", float("inf"))
+    leader = cluster.leader()
+    link = connect(leader.address)
+    value = counter(link, name)
+    with watch(link, name) as stream:
+        link.call(add(value))
+        events(stream, 1)
+        leader.process.send_signal(signal.SIGSTOP)
+        try:
+            link.call(add(value))
+            until(lambda: (response := stream.next(0.1)) and response.batches, seconds=30)
+        finally:
+            leader.process.send_signal(signal.SIGCONT)
 
 
 @pytest.mark.parametrize("fault", ["freeze", "kill"])

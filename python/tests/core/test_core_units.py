@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
+import itertools
 import pickle
 import random
 import socket
@@ -222,3 +223,36 @@ def test_search_prefers_a_relay_after_a_balancer_has_led_to_an_unreachable_leade
     search.redirected(balancer, hint)
 
     assert search.next(1) == Route("n1:1", "lb:1")
+
+
+def search_behind_round_robin(nodes, down, turn, is_frozen):
+    """Returns the rounds that a search needs for the last node, after the first one has led."""
+    members = [pb.Member(node=f"n{i}", address=f"n{i}:1") for i in range(nodes)]
+    leader, search, rounds = members[-1].address, Search(("lb:1",)), 1
+    search._random = random.Random(turn)
+    search.welcomed(Route("n0:1", "lb:1"), pb.Welcome(node="n0", members=members, relays=True), 0)
+    while rounds < 50:
+        route = search.next(search.due)
+        if not route:
+            rounds += 1
+            continue
+        search.results[route] = "failed"
+        if route.entry == "lb:1":
+            turn = (turn + 1) % nodes
+            node = int(route.address[1]) if route.relay else turn
+            if turn in down or node in down:
+                search.timeouts += is_frozen
+            elif node == nodes - 1:
+                break
+            else:
+                search.redirected(route, pb.NotLeader(leader_address=leader, members=members, relays=True))
+    return rounds
+
+
+@pytest.mark.parametrize("is_frozen", [False, True])
+@pytest.mark.parametrize("nodes", [3, 4, 5, 7])
+def test_search_finds_the_leader_at_any_turn_of_a_round_robin(nodes, is_frozen):
+    for others in itertools.combinations(range(1, nodes - 1), (nodes - 3) // 2):
+        for turn in range(nodes):
+            rounds = search_behind_round_robin(nodes, {0, *others}, turn, is_frozen)
+            assert rounds < (50 if is_frozen or others else 2), (others, turn)

@@ -13,7 +13,7 @@ _SUSPECT_SECONDS = 1.0
 
 
 class Search:
-    """Tries each route once in a round, beginning with reported leaders. Only the session thread changes it."""
+    """Tries the routes in rounds, beginning with reported leaders. Only the session thread changes it."""
 
     def __init__(self, endpoints: tuple[str, ...], leader: Route | None = None) -> None:
         self.leader = leader
@@ -29,8 +29,12 @@ class Search:
         self._is_outside = False
         self._plan = self.routes()
         self._tried: set[Route] = set()
+        self._skipped: set[Route] = set()
         self._pause = 0.0
         self._suspect = ("", 0.0)
+        self._relays = False
+        self._repeat: tuple[Route, int] | None = None
+        self._random = random.SystemRandom()  # leaves the program's generator alone
 
     def routes(self) -> list[Route]:
         """Returns the known routes, beginning with that to the last leader."""
@@ -38,18 +42,34 @@ class Search:
         members = [each for each in self.members.values() if each in self._reached or not (leader and leader.relay)]
         return list(dict.fromkeys(([leader] if leader else []) + [*map(Route, (*self._endpoints, *members))]))
 
+    def reserve(self) -> list[Route]:
+        """Returns relays to all members, if the session's first address may be that of a balancer."""
+        leader, members = self.leader, self.members.values()
+        if not (leader and self._relays) or leader.entry in members:
+            return []
+        return [Route(each, leader.entry) for each in members]
+
     def next(self, now: float) -> Route | None:
         """Returns the route to try now, or None until the time `due`."""
         if now < self.due:
             return None
+        repeat, self._repeat = self._repeat, None
+        if repeat and repeat[1] == self.timeouts:  # a balancer may have chosen a dead node, and now chooses another
+            return repeat[0]
         while self._plan:
             route = self._plan.pop(0)
             if route not in self._tried and (route.address != self._suspect[0] or now >= self._suspect[1]):
                 self._tried.add(route)
+                if self.members and route.entry not in self.members.values():
+                    self._repeat = (route, self.timeouts)
                 return route
-        self._plan, self._tried = self.routes(), set()
+        self._plan = self.routes()
+        # Rounds of equal length could match a round robin, so that a route always meets the same failed node.
+        relays = sorted(each for each in self._tried - self._skipped if each.relay)
+        self._skipped = {each for each in relays if self._random.getrandbits(1)}
+        self._tried = set(self._skipped)
         self._pause = min(0.5, 2 * self._pause + 0.02)
-        self.due = now + self._pause * random.SystemRandom().uniform(0.5, 1)  # leaves the program's generator alone
+        self.due = now + self._pause * self._random.uniform(0.5, 1)
         return None
 
     def learn(self, members: Iterable[pb.Member]) -> None:
@@ -58,6 +78,7 @@ class Search:
     def redirected(self, source: Route, answer: pb.NotLeader) -> None:
         self.learn(answer.members)
         self._reached.add(source.entry)
+        self._repeat = None
         if address := answer.leader_address:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:
@@ -71,8 +92,8 @@ class Search:
         # A balancer may have led to the leader by chance, after its own address had failed.
         has_failed = Route(self.members.get(welcome.node, "")) in self.results
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
-        self.leader = route
-        self._plan, self._tried = self.routes(), set()
+        self.leader, self._relays, self._repeat = route, welcome.relays, None
+        self._plan, self._tried, self._skipped = self.routes(), set(), set()
         self.results, self.strangers = {}, set()
         self._pause = self.timeouts = 0
         self.due = now + 0.1  # a node that ends each stream at once must not cause a busy loop

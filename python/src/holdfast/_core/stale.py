@@ -34,6 +34,7 @@ class StaleReads:
         routes = self._keeper.search.routes()
         first = next(self._turns) % len(routes)
         routes = sorted(routes[first:] + routes[:first], key=lambda each: self._avoid_until.get(each, 0) > start)
+        routes += [each for each in self._keeper.search.reserve() if each not in routes]
         reasons: dict[Route, str] = {}
         statuses = set()
         while routes:

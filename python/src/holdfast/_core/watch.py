@@ -55,7 +55,7 @@ class WatchStream:
         self._stream: Stream | None = None
         self._responses: deque[pb.WatchResponse] = deque()
         self._fragments = bytearray()
-        self._attempts = 0
+        self._attempts, self._leader = 0, ""
         self._pause = self._due = self._heard_at = 0.0
         self._closed = False
         self._adopt()
@@ -118,6 +118,8 @@ class WatchStream:
             raise errors.OtherClusterError("Another cluster has replaced that of the watch. Connect a new client.")
         if self._on_stall and self._pause > _STEP_SECONDS:
             self._on_stall(errors.ClusterUnavailableError("No node answers on the connection of the watch."))
+        if (leader := self._session_node()) != self._leader:
+            self._attempts, self._leader = 0, leader
         routes = self._keeper.search.routes()
         route = routes[self._attempts % len(routes)]
         self._attempts += 1
@@ -156,8 +158,12 @@ class WatchStream:
             self._responses.extend(stream.receive())
             stream.flush()
             self._heard_at = time.monotonic()
-        elif time.monotonic() - self._heard_at > _SILENT_SECONDS:
+        elif time.monotonic() - self._heard_at > _SILENT_SECONDS or self._session_node() != self._leader:
             self._leave()
+
+    def _session_node(self) -> str:
+        welcome = self._keeper.welcome
+        return str(welcome.node) if welcome else ""
 
     def _leave(self) -> None:
         stream, self._stream = self._stream, None
