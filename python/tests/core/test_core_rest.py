@@ -58,32 +58,6 @@ def test_session_survives_a_silent_connection_during_a_rest(link, name):
     assert link.session is session
 
 
-def break_during_a_rest(link):
-    until(lambda: has_begun_a_rest(link))
-    rest_end = link.keeper._heartbeat.rest_end
-    link.keeper._stream.failure = "broken by the test"
-    link.keeper._wake()
-    until(lambda: not link.keeper._heartbeat)
-    return rest_end
-
-
-def test_broken_connection_is_replaced_at_the_end_of_the_rest(link):
-    link.connect()
-    session, rest_end = link.session, break_during_a_rest(link)
-    until(lambda: link.keeper._heartbeat)
-    assert link.keeper._hello_at >= rest_end
-    assert link.session is session
-
-
-def test_call_replaces_a_broken_connection_during_the_rest(link, name):
-    value, session = counter(link, name), link.session
-    rest_end = break_during_a_rest(link)
-    assert number(link.call(add(value))) == 1
-    assert link.keeper._hello_at < rest_end
-    assert link.session is session
-    assert session._valid_from <= time.monotonic()
-
-
 def test_silent_connection_makes_room_for_the_next_at_a_limit(connect, name, tmp_path):
     with closing(Cluster(tmp_path, 1)) as cluster:
         cluster.config.write_text(cluster.config.read_text() + "\nlimits: {sessions: 1, connections: 1}\n")

@@ -58,7 +58,6 @@ class Keeper:
         self._heartbeat: Heartbeat | None = None  # set while the stream is welcomed
         self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
         self._lost: dict[str, object] = {}
-        self._rest_end = 0.0  # of a rest that outlasts its stream; a fleet then reconnects one by one
         self._reported = SessionState.LOST
         self._sent_close = self._finished = self._observed = False
         # The clock of the timers leaves out pauses of this thread, such as a held GIL. They are no fault of the node.
@@ -133,12 +132,9 @@ class Keeper:
         if (heartbeat := self._heartbeat) and not heartbeat.used:
             if heartbeat.rest_end:  # a rest is no silence of the node
                 heartbeat.answered_at = heartbeat.bytes_at = self._now
-            if self._is_used():
+            if self._observed or self.listeners or self.close_by or not self._ledger.is_idle():
                 self._observed = False
                 heartbeat.use()
-        elif self._rest_end and (self._is_used() or self._real >= self._rest_end):
-            self._rest_end = 0.0
-            self.session.end_rest()
         due = not heartbeat or self._real >= heartbeat.due
         if due or self.close_by or self._now - self._ticked_at >= _TICK_SECONDS / 2:
             self._tick()
@@ -154,8 +150,6 @@ class Keeper:
             elif heartbeat and heartbeat.rest_end and not self._shield.spent:
                 timeout = max(0, heartbeat.rest_end - time.monotonic())
             self._ledger.deliver(stream.written)  # last, because the callers need the GIL, which `poll` releases
-        elif self._rest_end:
-            timeout = min(timeout, max(0, self._rest_end - time.monotonic()))
         elif self.search.due > self._now:
             timeout = min(timeout, self.search.due - self._now)
         if stream and heartbeat and self._may_lend(stream):
@@ -179,9 +173,6 @@ class Keeper:
             if self._silent and self._silent.route == stream.route:  # a node at a limit ends new connections
                 self._keep_open(None)
             self._leave(stream.failure)
-
-    def _is_used(self) -> bool:
-        return bool(self._observed or self.listeners or self.close_by) or not self._ledger.is_idle()
 
     def _advance(self) -> None:
         real = time.monotonic()
@@ -251,7 +242,7 @@ class Keeper:
         needed = needed or (bool(self.renewals) and not self.close_by)
         if self.close_by and (not needed or time.monotonic() > self.close_by):
             self._finished = True
-        while needed and not (self._finished or self._stream or self._rest_end) and (route := self.search.next(now)):
+        while needed and not self._finished and not self._stream and (route := self.search.next(now)):
             self._attempt(route)
 
     def _check(self, stream: Stream, now: float) -> None:
@@ -373,7 +364,7 @@ class Keeper:
     def _leave(self, why: str, keep_open: bool = False) -> None:
         if self._heartbeat:
             self._heartbeat.close()
-            self._rest_end = self._heartbeat.rest_end
+            self.session.end_rest()
         if stream := self._stream:
             if not self.close_by:  # a handler may need this client
                 log.debug("connection left address=%s reason=%s", stream.route, why)
@@ -392,7 +383,6 @@ class Keeper:
 
     def _lose(self, why: str) -> None:
         self._leave(why)
-        self._rest_end = 0.0
         if self.close_by:
             self._finished = True
             return

@@ -88,8 +88,6 @@ public final class FakeCluster implements AutoCloseable {
     volatile boolean announcesNotices;
     /** Rest for each idle keep-alive, whatever the session holds. */
     volatile int restMillis;
-    /** Number of Hellos that frozen nodes have received. */
-    final AtomicLong unansweredHellos = new AtomicLong();
     /** Nonces of the keep-alives on separate streams. */
     final Set<Long> noncesOnStreams = ConcurrentHashMap.newKeySet();
 
@@ -736,8 +734,6 @@ public final class FakeCluster implements AutoCloseable {
                                 if (session != null) {
                                     sessionStreams.add(out);
                                 }
-                            } else if (frame.hasHello()) {
-                                unansweredHellos.incrementAndGet();
                             }
                         });
                     }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.event.SharedEvent;
 import io.holdfast.client.lock.LockHandle;
-import io.holdfast.client.lock.SharedLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -79,124 +78,12 @@ class RestTest {
     }
 
     @Test
-    void killedLeader_isReplacedOnlyForACall() {
+    void killedLeader_endsTheRest() throws InterruptedException {
         long session = client.sessionId();
-        killLeaderDuringRest();
-        assertThat(client.event("event").isSet()).isFalse();
-        assertThat(client.sessionId()).isEqualTo(session);
-    }
-
-    @Test
-    void killedLeader_isReplacedForAnAsynchronousCall() throws Exception {
-        SharedEvent event = client.event("event");
-        assertThat(event.isSet()).isFalse();
-        cluster.await(() -> cluster.keepAliveStreams() == 1);
-        awaitRest();
-        killLeaderDuringRest();
-        assertThat(event.isSetAsync().get(20, TimeUnit.SECONDS)).isFalse();
-    }
-
-    private void killLeaderDuringRest() {
-        int hellos = cluster.hellos();
         cluster.lead(1);
         cluster.kill(0);
-        await().during(GRACE).until(() -> cluster.hellos() == hellos);
-    }
-
-    @Test
-    void killedLeader_isReplacedForAListener() throws InterruptedException {
-        killLeaderDuringRest();
-        client.addListener((now, before) -> {});
         cluster.await(() -> cluster.keepAliveStreams() == 1);
-    }
-
-    @Test
-    void close_afterAKilledLeader_endsTheSession() {
-        killLeaderDuringRest();
-        client.close();
-        assertThat(cluster.openSessions()).isZero();
-    }
-
-    @Test
-    void lock_afterAKilledLeader_isHeldForAtMostTheGracePeriodWithoutAnAnswer() throws InterruptedException {
-        killLeaderDuringRest();
-        lock_isHeldForAtMostTheGracePeriodWithoutAnAnswer();
-    }
-
-    @Test
-    void killedLeader_isReplacedAtTheEndOfTheRest() throws InterruptedException {
-        long session = client.sessionId();
-        beginShortRest();
-        int hellos = cluster.hellos();
-        cluster.lead(1);
-        cluster.kill(0);
-        cluster.await(() -> cluster.hellos() > hellos && cluster.keepAliveStreams() == 1);
         assertThat(client.sessionId()).isEqualTo(session);
-    }
-
-    @Test
-    void wait_afterAKilledLeader_needsNoOtherCall() throws InterruptedException {
-        SharedLock lock = client.lock("lock");
-        lock.acquire().release();
-        cluster.await(() -> cluster.keepAliveStreams() == 1);
-        awaitRest();
-        killLeaderDuringRest();
-        assertThat(lock.acquire().isHeld()).isTrue();
-    }
-
-    @Test
-    void frozenNode_keepsAnAttemptAfterTheGracePeriod_untilAUse() throws InterruptedException {
-        beginShortRest();
-        cluster.freeze(1);
-        cluster.kill(0);
-        await().until(() -> cluster.unansweredHellos.get() > 0);
-        await().during(Duration.ofSeconds(2)).until(() -> cluster.unansweredHellos.get() <= 2);
-
-        client.state();
-
-        await().until(() -> cluster.unansweredHellos.get() > 2);
-    }
-
-    @Test
-    void frozenNode_isLeftSoonWithinTheGracePeriod() throws InterruptedException {
-        cluster.graceMillis = 100_000;
-        cluster.breakStreams();
-        beginShortRest();
-        cluster.freeze(1);
-        cluster.kill(0);
-        await().until(() -> cluster.unansweredHellos.get() > 1);
-    }
-
-    @Test
-    void outage_endsTheSessionWithItsTtl() throws InterruptedException {
-        cluster.ttlMillis = 2_000;
-        cluster.breakStreams();
-        beginShortRest();
-        cluster.kill(1);
-        cluster.kill(0);
-        await().until(() -> client.sessionId() == 0);
-    }
-
-    @Test
-    void election_getsAtMostTwoAttemptsASecondAfterTheGracePeriod() throws InterruptedException {
-        beginShortRest();
-        int hellos = cluster.hellos();
-        cluster.lead(-1);
-        cluster.breakStreams();
-        cluster.await(() -> cluster.hellos() > hellos);
-        await().pollDelay(GRACE).until(() -> true);
-        long begun = System.nanoTime();
-        int earlier = cluster.hellos();
-        cluster.await(() -> cluster.hellos() > earlier + 3);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
-    }
-
-    private void beginShortRest() throws InterruptedException {
-        client.state();
-        cluster.await(() -> cluster.keepAliveStreams() == 1);
-        cluster.restMillis = 1_000;
-        cluster.await(() -> cluster.keepAliveStreams() == 0);
-        cluster.restMillis = 0;
     }
 
     @Test

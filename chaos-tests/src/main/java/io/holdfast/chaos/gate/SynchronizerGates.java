@@ -51,7 +51,7 @@ final class SynchronizerGates implements Gates {
                     "mutual-exclusion",
                     "idle-lock",
                     "",
-                    inClient("internal/session/Session.java", "!current.isUsed()", "current.isKnownLost()")),
+                    inClient("internal/session/Sender.java", "session.use();", "")),
             new RedGate(
                     "lock-kept-after-expiry",
                     "liveness",

@@ -4,9 +4,9 @@ package io.holdfast.client.internal.session;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Computes the delay and the time limit of attempts to find the leader. The delay is short at first, because a failover
- * is usually short. It grows, to protect an unavailable cluster from many attempts, and is randomized, so that clients
- * do not reconnect simultaneously. This class belongs to the session thread and is not thread-safe.
+ * Computes the delay before the next attempt to find the leader. The delay is short at first, because a failover is
+ * usually short. It grows, to protect an unavailable cluster from many attempts, and is randomized, so that clients do
+ * not reconnect simultaneously. This class belongs to the session thread and is not thread-safe.
  */
 final class Backoff {
     private static final long FIRST_MILLIS = 20;
@@ -17,16 +17,6 @@ final class Backoff {
     private static final long MOST_MILLIS_WHEN_DOWN = 1_000;
     /** Number of consecutive hints that are followed without a delay. A longer chain is probably a cycle. */
     private static final int HINTS_AT_ONCE = 2;
-
-    /**
-     * Time limits for the answer to {@code Hello}. The leader must commit a log entry to open a session, but not to
-     * resume one. Each notice of the leader restarts the limit.
-     */
-    private static final long RESUME_MILLIS = 500;
-
-    private static final long OPEN_MILLIS = 1_000;
-    /** Upper bound for these limits, which grow if no node answers in time. */
-    private static final long MOST_PATIENCE_MILLIS = 3_000;
 
     private int failures;
     private int hints;
@@ -45,10 +35,8 @@ final class Backoff {
         return hints++ < HINTS_AT_ONCE ? 0 : afterFailure();
     }
 
-    /** Returns the time limit of an attempt in milliseconds. */
-    long patienceMillis(boolean isResuming, int addresses) {
-        int rounds = failures / Math.max(2, 2 * addresses);
-        return Math.min(MOST_PATIENCE_MILLIS, (isResuming ? RESUME_MILLIS : OPEN_MILLIS) << Math.min(rounds, 3));
+    int failures() {
+        return failures;
     }
 
     void reset() {

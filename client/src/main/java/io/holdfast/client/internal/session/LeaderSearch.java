@@ -24,6 +24,16 @@ import org.slf4j.LoggerFactory;
 final class LeaderSearch {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSearch.class);
 
+    /**
+     * Time limits for the answer to {@code Hello}. The leader must commit a log entry to open a session, but not to
+     * resume one. Each notice of the leader restarts the limit.
+     */
+    private static final long RESUME_MILLIS = 500;
+
+    private static final long OPEN_MILLIS = 1_000;
+    /** Upper bound for these limits, which grow if no node answers in time. */
+    private static final long MOST_MILLIS = 3_000;
+
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SessionKeeper keeper;
@@ -34,7 +44,6 @@ final class LeaderSearch {
     private final Backoff backoff = new Backoff();
     private final ConnectAttempts attempts;
     private final SuccessorCheck successor;
-    private final QuietPace quiet;
     private @Nullable Connection connection;
     /** The last connection to a leader. Its end would begin the grace period, which a slow search could miss. */
     private @Nullable Connection former;
@@ -43,9 +52,6 @@ final class LeaderSearch {
     private boolean welcomed;
     /** Time at which the last attempt began, or the next one is due. */
     private long attemptAt;
-
-    /** True if the next attempt was postponed, because nothing depends on the session. */
-    private boolean isPostponed;
 
     LeaderSearch(
             SessionKeeper keeper,
@@ -59,7 +65,6 @@ final class LeaderSearch {
         this.channels = channels;
         this.events = events;
         this.successor = new SuccessorCheck(keeper, channels);
-        this.quiet = new QuietPace(keeper);
         this.candidates = new LeaderCandidates(options.addresses());
     }
 
@@ -83,19 +88,9 @@ final class LeaderSearch {
         if (keeper.isClosed() || connection != null) {
             return;
         }
-        Session session = keeper.current();
-        long rest = quiet.restLeft(now());
-        if (rest > 0) {
-            postpone(rest);
-            return;
-        }
-        Lease lease = session.lease();
-        if (lease != null) {
-            lease.endRest(now());
-        }
-        isPostponed = false;
         attemptAt = now();
         Route route = candidates.next(now());
+        Session session = keeper.current();
         welcomed = false;
         Connection attempt;
         try {
@@ -109,30 +104,9 @@ final class LeaderSearch {
         connection = attempt;
     }
 
-    /** Returns whether the session has no connection, and was not used since its last rest. */
-    boolean isQuiet() {
-        return !welcomed && quiet.isQuiet();
-    }
-
-    private void postpone(long nanos) {
-        isPostponed = true;
-        attemptAt = now() + nanos;
-        keeper.later(this::hurry, nanos);
-    }
-
-    /** Begins an attempt that was postponed, and gives a running one the usual time limit. */
-    void hurry() {
-        if (isPostponed) {
-            seek();
-        } else if (connection != null && !welcomed) {
-            awaitAnswer(connection);
-        }
-    }
-
     private void awaitAnswer(Connection attempt) {
         stopAttemptTimeout();
-        long millis = backoff.patienceMillis(
-                attempt.session().key() != null, candidates.all().size());
+        long millis = patienceMillis(attempt.session().key() != null);
         attemptTimeout = keeper.schedule(() -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
@@ -185,13 +159,18 @@ final class LeaderSearch {
         seekLater();
     }
 
+    private long patienceMillis(boolean resuming) {
+        int rounds = backoff.failures() / Math.max(2, 2 * candidates.all().size());
+        return Math.min(MOST_MILLIS, (resuming ? RESUME_MILLIS : OPEN_MILLIS) << Math.min(rounds, 3));
+    }
+
     private void attemptOver(Connection attempt) {
         if (!isCurrent(attempt) || welcomed) {
             return;
         }
-        long more = Math.max(attempt.progress().takeLostNanos(), attemptAt + quiet.patience(attempt) - now());
-        if (more > 0) {
-            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), more);
+        long lost = attempt.progress().takeLostNanos();
+        if (lost > 0) {
+            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), lost);
         } else {
             LOG.debug("{} does not answer", attempt);
             attempts.endUnanswered(attempt.address(), attempt.progress());
@@ -227,12 +206,7 @@ final class LeaderSearch {
         if (!candidates.reported(notLeader.getLeaderAddress(), from.route(), notLeader.getRelays(), now())) {
             from.progress().passOver();
         }
-        long pause = notLeader.getLeaderAddress().isEmpty() ? quiet.pauseForElection() : 0;
-        if (pause > 0) {
-            postpone(pause);
-        } else {
-            seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());
-        }
+        seekAfter(candidates.hasHint(now()) ? backoff.afterHint() : backoff.afterFailure());
     }
 
     /**

@@ -40,7 +40,6 @@ final class Lease {
 
     private volatile long restEnd;
     private long answersSinceRest = ACTIVE_ANSWERS;
-    private volatile boolean isQuiet;
 
     private record Sent(long nonce, long at) {}
 
@@ -95,7 +94,6 @@ final class Lease {
             if (sent.nonce() == nonce) {
                 lastAnswered = sent;
                 answersSinceRest++;
-                isQuiet = false;
                 if (sent.at() - validFrom > 0) {
                     validFrom = sent.at();
                 }
@@ -114,43 +112,29 @@ final class Lease {
             restEnd = lastAnswered.at() + nanos;
             validFrom = restEnd;
             answersSinceRest = 0;
-            isQuiet = true;
         }
     }
 
-    /** Ends the rest, and declines those that are on their way. */
-    synchronized void endRest(long now) {
+    /** Ends the rest, and declines those that are on their way. Returns whether one was in progress. */
+    synchronized boolean endRest(long now) {
         idleFrom = NO_NONCE;
-        if (restEnd - now > 0) {
+        boolean rests = restEnd - now > 0;
+        if (rests) {
             restEnd = now;
             validFrom = now;
         }
+        return rests;
     }
 
-    /**
-     * Ends the rest like {@link #endRest}, and lets the next keep-alive request none. Returns whether the session
-     * thread may sleep.
-     */
+    /** Ends the rest like {@link #endRest}, and lets the next keep-alive request none. */
     synchronized boolean use(long now) {
-        boolean maySleep = isQuiet || restEnd - now > 0;
-        endRest(now);
-        isQuiet = false;
+        boolean rested = endRest(now);
         used = true; // last, because other threads skip this method when they see it
-        return maySleep;
-    }
-
-    /** Returns whether the last answer has granted a rest, and the session was not used since. */
-    boolean isQuiet() {
-        return isQuiet;
+        return rested;
     }
 
     boolean isUsed() {
         return used;
-    }
-
-    /** Returns the time at which the lease is lost without a further answer. */
-    long end() {
-        return validFrom + ttlNanos;
     }
 
     /** Returns the end of the current or last rest, or the time of the opening. */

@@ -191,7 +191,7 @@ public final class Session {
         }
     }
 
-    /** Sets the action for the first use after a rest has begun. It must not block. */
+    /** Sets the action for a rest that a use ends early. It must not block. */
     void afterRest(Runnable action) {
         afterRest = action;
     }
@@ -310,8 +310,8 @@ public final class Session {
         boolean sends = sender.isIdle() && StackSpace.isEnoughToSend();
         if (!sends) {
             StackSpace.requireToQueue();
+            use(); // the session thread may have to send the request
         }
-        use(); // the session thread may have to send the request, or to connect
         enqueue(pending, bounded, sends);
         return pending;
     }
@@ -329,7 +329,6 @@ public final class Session {
         } else {
             StackSpace.requireToWait();
         }
-        use();
         enqueue(pending, bounded, sends);
     }
 

@@ -243,7 +243,6 @@ public final class SessionKeeper implements AutoCloseable {
             session.close();
             return;
         }
-        search.hurry();
         session.end(SessionKeeper::closedException);
         if (cluster.isReplaced() || (session.key() == null && session.lost() == null)) {
             closed.complete(null);
@@ -348,16 +347,16 @@ public final class SessionKeeper implements AutoCloseable {
         }
     }
 
-    SessionTimers timers() {
-        return keepAlives.timers();
-    }
-
     LeaderSearch search() {
         return search;
     }
 
     /** Stops the keep-alives of a connection that was abandoned. */
     void stopKeepAlives(String why) {
+        Lease lease = session.lease();
+        if (lease != null) {
+            lease.endRest(now());
+        }
         keepAlives.end(why);
         monitor.restEnded();
     }

@@ -26,7 +26,7 @@ final class SessionMonitor {
     private long lastCheck;
     private long resumedAt;
 
-    /** The next check, if it waits for the end of a rest, or for the search of a quiet session. */
+    /** The next check, if it waits for the end of a rest. */
     private @Nullable Future<?> afterRest;
 
     SessionMonitor(
@@ -51,14 +51,12 @@ final class SessionMonitor {
     /** Records that a node has accepted the session now. The silence of an earlier node does not count. */
     void resumed() {
         resumedAt = now();
-        restEnded();
     }
 
-    /** Resumes the periodic checks and the search after a rest that has ended early. */
+    /** Resumes the periodic checks after a rest that has ended early. */
     void restEnded() {
-        search.hurry();
         Future<?> late = afterRest;
-        if (late != null && !search.isQuiet()) {
+        if (late != null) {
             afterRest = null;
             late.cancel(false);
             skipRest();
@@ -105,8 +103,6 @@ final class SessionMonitor {
                 keepAlives.rest();
                 search.endCheck();
                 afterRest = keeper.schedule(this::tick, rest);
-            } else if (search.isQuiet()) {
-                afterRest = keeper.schedule(this::tick, nanosUntilQuietCheck());
             } else {
                 keeper.later(this::tick, nanosUntilCheck());
             }
@@ -114,12 +110,6 @@ final class SessionMonitor {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             tickLater();
         }
-    }
-
-    /** Returns the grace period, or less if the lease ends before. */
-    private long nanosUntilQuietCheck() {
-        Lease lease = keeper.current().lease();
-        return lease == null ? 1 : Math.max(1, Math.min(lease.graceNanos(), lease.end() - now()));
     }
 
     /** Returns half an interval of the keep-alives, or less if the leader is silent. */
