@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * has loaded or written it last. In a full cache, the user with the largest share loses its least recently used row.
  * The cache never changes a result.
  *
- * <p>That user's further small rows enter only when they are loaded again soon. Otherwise each use of a large state
- * would evict a row, and the collector would copy the new one for nothing.
+ * <p>That user's further small rows mostly enter when they are loaded again soon. Otherwise each use of a large
+ * state would evict a row, and the collector would copy the new one for nothing.
  */
 final class RowCache {
     /** Bytes that a row takes in addition to its weight: key, entry and message object. */
@@ -25,6 +25,8 @@ final class RowCache {
     private static final int MAX_SHARE = 3;
 
     private static final int SMALL_ROW_BYTES = 1 << 10;
+    /** Rows whose hashes displace each other in {@link #seen} would otherwise never enter. */
+    private static final int MISSES_PER_ADMISSION = 64;
 
     /** Latest rows that were loaded and not admitted, by their hashes. A command often reads a row twice. */
     private final @Nullable Visitor[] visitors = new Visitor[64];
@@ -38,6 +40,7 @@ final class RowCache {
     private final long maxWeight;
     private final int maxRows;
     private long weight;
+    private long misses;
 
     private record Visitor(Key key, MessageLite row) {}
 
@@ -109,7 +112,7 @@ final class RowCache {
      */
     void load(Key key, MessageLite row, long rowWeight, long user) {
         int slot = slot(key, seen.length);
-        if (isAdmittedAtOnce(rowWeight, user) || seen[slot] == key.hashCode()) {
+        if (isAdmittedAtOnce(rowWeight, user) || seen[slot] == key.hashCode() || ++misses % MISSES_PER_ADMISSION == 0) {
             add(key, row, rowWeight, user);
         } else {
             seen[slot] = key.hashCode();

@@ -54,15 +54,33 @@ class RowCacheTest {
     }
 
     @Test
-    void rowsThatAreUsedOnce_evictNoneOfTheirUser() {
+    void rowsThatAreUsedOnce_evictFewOfTheirUser() {
         RowCache full = fullOfSmallRows();
         for (int i = SMALL_ROWS; i < 10 * SMALL_ROWS; i++) {
             full.load(key(i), row(i), 1, 0);
             assertThat(full.get(key(i))).isEqualTo(row(i));
             full.put(key(i), row(-i), 1, 0);
-            assertThat(full.get(key(i))).isNull();
+            assertThat(full.get(key(i))).isIn(null, row(-i));
         }
-        assertThat(IntStream.range(0, SMALL_ROWS)).allMatch(i -> row(i).equals(full.get(key(i))));
+        assertThat(IntStream.range(0, SMALL_ROWS).filter(i -> full.get(key(i)) == null))
+                .hasSizeLessThan(20);
+    }
+
+    @Test
+    void rowsThatAreReadInACycle_allEnter() {
+        RowCache full = new RowCache(Long.MAX_VALUE, 1_000);
+        IntStream.range(0, 1_000).forEach(i -> full.load(key(-i - 1), row(i), 1, 0));
+        int misses = 0;
+        for (int round = 0; round < 1_000; round++) {
+            misses = 0;
+            for (int i = 0; i < 900; i++) {
+                if (full.get(key(i)) == null) {
+                    full.load(key(i), row(i), 1, 0);
+                    misses++;
+                }
+            }
+        }
+        assertThat(misses).isZero();
     }
 
     @Test
