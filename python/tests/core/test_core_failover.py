@@ -32,6 +32,16 @@ def test_watch_joins_fragments(link, name):
     assert stream.next() is None
 
 
+def test_running_watch_outlasts_a_node_with_too_many_watches(link, name):
+    value = counter(link, name)
+    with watch(link, name) as stream:
+        link.call(add(value))
+        events(stream, 1)
+        stream._responses.append(pb.WatchResponse(ended={"code": pb.RESOURCE_EXHAUSTED}))
+        link.call(add(value))
+        assert events(stream, 1)[0].value.integer == 2
+
+
 def test_one_reachable_follower_is_enough(cluster, connect, name, monkeypatch):
     leader = cluster.leader()
     follower = next(node.address for node in cluster.nodes if node is not leader)

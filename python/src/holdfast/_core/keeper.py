@@ -323,9 +323,9 @@ class Keeper:
                 self._lose("the cluster has ended it")
 
     def _welcomed(self, stream: Stream, welcome: pb.Welcome) -> None:
+        self.search.welcomed(stream.route, welcome, self._now)  # first: a watch that sees the new node needs its route
         self.welcome, self.cluster, self._lost = welcome, self.cluster or welcome.cluster, {}
         self._keep_open(None)
-        self.search.welcomed(stream.route, welcome, self._now)
         self.session.welcomed(welcome, self._hello_at)
         log.debug("session connected session=%d address=%s", self.session.id, stream.route)
         self._heartbeat = Heartbeat(self._settings, self.session, stream, welcome, self._now)

@@ -79,7 +79,7 @@ class Search:
         self.learn(answer.members)
         self._reached.add(source.entry)
         self._repeat = None
-        if address := answer.leader_address:
+        if (address := answer.leader_address) and Route(address, source.entry) not in self._skipped:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:
                 prefers_relay = self._is_outside or (self.leader and self.leader.relay)

@@ -33,8 +33,8 @@ class StaleReads:
         request, start = pb.StaleReadRequest(query=query).SerializeToString(), time.monotonic()
         routes = self._keeper.search.routes()
         first = next(self._turns) % len(routes)
-        routes = sorted(routes[first:] + routes[:first], key=lambda each: self._avoid_until.get(each, 0) > start)
-        routes += [each for each in self._keeper.search.reserve() if each not in routes]
+        routes = list(dict.fromkeys(routes[first:] + routes[:first] + self._keeper.search.reserve()))
+        routes.sort(key=lambda each: self._avoid_until.get(each, 0) > start)
         reasons: dict[Route, str] = {}
         statuses = set()
         while routes:

@@ -57,7 +57,7 @@ class WatchStream:
         self._fragments = bytearray()
         self._attempts, self._leader = 0, ""
         self._pause = self._due = self._heard_at = 0.0
-        self._closed = False
+        self._closed = self._was_served = False
         self._adopt()
 
     def _adopt(self) -> None:
@@ -100,6 +100,10 @@ class WatchStream:
         while self._responses:
             response = self._responses.popleft()
             if response.HasField("ended"):
+                has_more = self._was_served or self._attempts < len(self._keeper.search.routes())
+                if response.ended.code == pb.RESOURCE_EXHAUSTED and has_more:  # the limit may be that of one node
+                    self._leave()
+                    return None
                 raise errors.error_for(response.ended)
             if response.fragment:
                 self._fragments += response.fragment
@@ -109,7 +113,7 @@ class WatchStream:
                     continue
                 response = pb.WatchResponse.FromString(bytes(self._fragments))
                 self._fragments.clear()
-            self.position, self._pause = response.through, 0
+            self.position, self._pause, self._was_served = response.through, 0, True
             return response
         return None
 

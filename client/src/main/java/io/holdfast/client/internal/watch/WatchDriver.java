@@ -153,7 +153,15 @@ final class WatchDriver implements WatchCall.Events {
     }
 
     private boolean shallReturn() {
-        return attempt > 0 && callTicks > RETURN_TICKS << silences && watches.hasLeader();
+        return attempt > 0 && callTicks > RETURN_TICKS << doublings() && watches.hasLeader();
+    }
+
+    private int doublings() {
+        return Math.max(silences, roundsOfHangs());
+    }
+
+    private int roundsOfHangs() {
+        return Math.min(hangs / watches.routes().size(), MOST_DOUBLINGS);
     }
 
     private boolean isSilent(WatchCall current) {
@@ -161,8 +169,7 @@ final class WatchDriver implements WatchCall.Events {
             current.quietTicks.set(0);
             return false;
         }
-        int rounds = Math.min(hangs / watches.routes().size(), MOST_DOUBLINGS);
-        int patience = SILENT_TICKS << (current.link.isConnected() ? silences : rounds);
+        int patience = SILENT_TICKS << (current.link.isConnected() ? doublings() : roundsOfHangs());
         int quiet = current.quietTicks.incrementAndGet();
         return quiet > patience && (current.link.quietTicks.get() > patience || quiet > BUSY_FACTOR * patience);
     }
