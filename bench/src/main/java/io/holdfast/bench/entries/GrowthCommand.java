@@ -87,8 +87,7 @@ public final class GrowthCommand implements Callable<Integer> {
         List<Long> dicts = Stream.generate(() -> bed.openObject(sessions.get(0), dict))
                 .limit(size.objects())
                 .toList();
-        // The windows are too short to fill the caches. Two further rounds replace the rows that only the first one
-        // reads.
+        // The windows are too short to fill the caches, so two further rounds of puts do that.
         bed.fill(
                 sessions.get(0),
                 size.objects() + 2 * size.usedObjects(),

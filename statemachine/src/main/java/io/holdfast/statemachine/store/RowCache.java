@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * has loaded or written it last. In a full cache, the user with the largest share loses its least recently used row.
  * The cache never changes a result.
  *
- * <p>That user's further small rows mostly enter when they are loaded again soon. Otherwise each use of a large
- * state would evict a row, and the collector would copy the new one for nothing.
+ * <p>The largest user of a full cache mostly adds a small row by loading it twice. Otherwise each use of a large state
+ * would evict a row, and the collector would copy the new one for nothing.
  */
 final class RowCache {
     /** Bytes that a row takes in addition to its weight: key, entry and message object. */
