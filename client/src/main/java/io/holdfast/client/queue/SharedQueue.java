@@ -69,6 +69,8 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the type of the items
  */
 public interface SharedQueue<E> extends BlockingQueue<E>, SharedObject, Guardable<SharedQueue<E>> {
+    // This file is long because it documents each method of one public interface.
+
     /** Returns the parameters of the queue. */
     QueueOptions options();
 

@@ -58,6 +58,8 @@ import org.slf4j.LoggerFactory;
 
 /** Node of a cluster. Creates its parts, starts them in the order of their dependencies, and closes them. */
 public final class Node implements AutoCloseable {
+    // This file is long because the orders of the start and of the end must be read together.
+
     /** Exit code of a node that has stopped itself. */
     public static final int FATAL_EXIT_CODE = 70;
 

@@ -46,6 +46,8 @@ import java.util.function.Supplier;
  * the node must stop.
  */
 public final class EntryApplier {
+    // This file is long because it has the order of all steps of an entry, on which replicas must agree.
+
     /** Size from which the parts of a command are counted. To count them would slow down smaller commands. */
     private static final int COUNTED_BYTES = 1 << 10;
 

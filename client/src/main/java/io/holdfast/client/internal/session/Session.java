@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * never opened again; the client replaces it by another one. This class is thread-safe.
  */
 public final class Session {
+    // This file is long because each way to submit a request must agree with the end of the session.
+
     private final LongSupplier nanoTime;
     private final int maxQueued;
     private final Observers observers;
