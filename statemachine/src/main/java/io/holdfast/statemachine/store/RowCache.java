@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,6 +33,8 @@ final class RowCache {
     private final @Nullable Visitor[] visitors = new Visitor[64];
     /** Hashes of the keys of earlier visitors. */
     private final int[] seen;
+    /** Latest rows that were too heavy for the cache, such as a waiter with a large value and its neighbor. */
+    private final @Nullable Visitor[] heavy = new Visitor[2];
 
     private final Map<Key, Entry> rows = new LinkedHashMap<>();
     private final Map<Long, Share> shares = new TreeMap<>();
@@ -99,7 +102,7 @@ final class RowCache {
         Entry entry = rows.get(key);
         if (entry == null) {
             Visitor visitor = visitor(key);
-            return visitor == null ? null : visitor.row;
+            return visitor == null ? heavyRow(key) : visitor.row;
         }
         entry.moveBefore(entry.share);
         return entry.row;
@@ -112,7 +115,12 @@ final class RowCache {
      */
     void load(Key key, MessageLite row, long rowWeight, long user) {
         int slot = slot(key, seen.length);
-        if (isAdmittedAtOnce(rowWeight, user) || seen[slot] == key.hashCode() || ++misses % MISSES_PER_ADMISSION == 0) {
+        if (isTooHeavy(rowWeight)) {
+            heavy[1] = heavy[0];
+            heavy[0] = new Visitor(key, row);
+        } else if (isAdmittedAtOnce(rowWeight, user)
+                || seen[slot] == key.hashCode()
+                || ++misses % MISSES_PER_ADMISSION == 0) {
             add(key, row, rowWeight, user);
         } else {
             seen[slot] = key.hashCode();
@@ -134,7 +142,7 @@ final class RowCache {
     }
 
     private void add(Key key, MessageLite row, long rowWeight, long user) {
-        if (rowWeight > maxWeight / MAX_SHARE) {
+        if (isTooHeavy(rowWeight)) {
             remove(key);
             return;
         }
@@ -157,12 +165,26 @@ final class RowCache {
         forget(rows.remove(key));
     }
 
+    private boolean isTooHeavy(long rowWeight) {
+        return rowWeight > maxWeight / MAX_SHARE;
+    }
+
+    private @Nullable MessageLite heavyRow(Key key) {
+        for (Visitor each : heavy) {
+            if (each != null && each.key.equals(key)) {
+                return each.row;
+            }
+        }
+        return null;
+    }
+
     private @Nullable Visitor visitor(Key key) {
         Visitor visitor = visitors[slot(key, visitors.length)];
         return visitor != null && visitor.key.equals(key) ? visitor : null;
     }
 
     private void removeVisitor(Key key) {
+        Arrays.fill(heavy, null); // each log entry changes a row, so they do not outlive theirs
         if (visitor(key) != null) {
             visitors[slot(key, visitors.length)] = null;
         }

@@ -246,8 +246,10 @@ public final class Rows implements View {
                         work += readWork(table, row, size);
                     }
                 }
-                change = order <= 0 ? next(changed) : change;
-                storedKey = order >= 0 ? next(stored) : storedKey;
+                if (found.size() < limit && bytes < maxBytes) { // RocksDB reads a large value when it reaches the key
+                    change = order <= 0 ? next(changed) : change;
+                    storedKey = order >= 0 ? next(stored) : storedKey;
+                }
             }
         }
         return found;

@@ -10,6 +10,7 @@ import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.queue.QueueTables;
 import io.holdfast.statemachine.rows.DictOrderRow;
 import io.holdfast.statemachine.rows.QueueItemRow;
+import io.holdfast.statemachine.rows.WaiterRow;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ class BufferedRowsTest {
 
     private final MemoryStore below = new MemoryStore();
     private final List<Key> seeks = new ArrayList<>();
+    private int gets;
+    private int steps;
     private Runnable duringCheckpoint = () -> {};
     private final Store buffer = new BufferedStore((Store) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
@@ -34,7 +37,9 @@ class BufferedRowsTest {
                 }
                 if (method.getName().equals("scan")) {
                     seeks.add(Key.ofBytes((byte[]) arguments[0]));
+                    return counted(method.invoke(below, arguments));
                 }
+                gets += method.getName().equals("get") ? 1 : 0;
                 return method.invoke(below, arguments);
             }));
     private final Rows rows = new Rows(buffer);
@@ -96,6 +101,39 @@ class BufferedRowsTest {
             assertThat(rows.scan(ORDER, ORDER.key(1, 0), ORDER.key(2), 10)).hasSize(2);
         }
         assertThat(seeks).containsExactly(ORDER.key(1, 1_000), ORDER.key(1, 2_000));
+    }
+
+    @Test
+    void scan_stepsToNoRowAfterItsLast() {
+        for (int i = 0; i < 5; i++) {
+            put(ITEMS, ITEMS.key(1, i), item((int) View.SOME_BYTES));
+        }
+        rows.setVersion(ClusterVersions.LATEST);
+        rows.commit();
+        assertThat(rows.scan(ITEMS, ITEMS.key(1), 3)).hasSize(3);
+        assertThat(steps).isEqualTo(3);
+        assertThat(rows.some(ITEMS, ITEMS.key(1), ITEMS.key(2), 3)).hasSize(1);
+        assertThat(steps).isEqualTo(4);
+    }
+
+    @Test
+    void rowsTooHeavyForTheCache_areReadOnceInAnEntry() {
+        Key one = Tables.WAITERS.key(1, 1);
+        Key other = Tables.WAITERS.key(1, 2);
+        put(Tables.WAITERS, one, largeWaiter(1));
+        put(Tables.WAITERS, other, largeWaiter(2));
+        rows.commit();
+        buffer.snapshot().close();
+        rows.watch(Tables.WAITERS);
+
+        assertThat(rows.get(Tables.WAITERS, one)).isEqualTo(largeWaiter(1));
+        rows.update(Tables.WAITERS, other, largeWaiter(3));
+        rows.delete(Tables.WAITERS, one);
+        assertThat(gets).isEqualTo(2);
+
+        rows.commit();
+        assertThat(rows.get(Tables.WAITERS, one)).isNull();
+        assertThat(rows.get(Tables.WAITERS, other)).isEqualTo(largeWaiter(3));
     }
 
     @Test
@@ -173,6 +211,20 @@ class BufferedRowsTest {
     private void remove(Table<?> table, Key key) {
         rows.deleteUnread(table, key);
         model.write(List.of(new Store.Change(key.bytes(), null)));
+    }
+
+    private Object counted(Object iterator) {
+        Class<?>[] types = {StoreReader.RowIterator.class};
+        return Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, arguments) -> {
+            steps += method.getName().equals("next") ? 1 : 0;
+            return method.invoke(iterator, arguments);
+        });
+    }
+
+    private static WaiterRow largeWaiter(long sequence) {
+        WaiterRow.Builder row = WaiterRow.newBuilder().setSequence(sequence);
+        row.getQueueBuilder().getPutBuilder().addValues(item(1 << 20).getValue());
+        return row.build();
     }
 
     private static QueueItemRow item(int bytes) {
