@@ -6,6 +6,7 @@ import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedLock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *             fault WHAT                an operation failed, or returned what it should not
  *             times COUNT P50 P99 MAX   every second: of all operations until now, in microseconds
  * </pre>
+ *
+ * <p>Standard error has the time at which each slow operation ended, for a comparison with the logs of the nodes.
  */
 public final class BystanderProgram {
     private static final long PERIOD_MILLIS = 50;
@@ -100,6 +103,8 @@ public final class BystanderProgram {
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         if (millis > SLOW_MILLIS) {
             LoadProgram.print("slow " + operation + " " + millis);
+            System.err.println(Instant.now() + " " + Thread.currentThread().getName() + ": " + operation + " took "
+                    + millis + " ms");
         }
     }
 }
