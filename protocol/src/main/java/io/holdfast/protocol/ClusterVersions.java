@@ -118,6 +118,9 @@ public final class ClusterVersions {
     /** Version from which deferred tasks and items keep a share of an entry, whatever the work before them took. */
     public static final int KEPT_SHARES = 9;
 
+    /** Version from which an entry can skip the commands of a session that earlier entries have left. */
+    public static final int SKIPPED_COMMANDS = 9;
+
     /** Highest version that this release supports. */
     public static final int LATEST = FAIR_HISTORY;
 

@@ -60,6 +60,7 @@ public final class EntryApplier {
     private final History history;
     private final DueTimers timers;
 
+    private List<Long> skippedSessions = List.of();
     private volatile MetaRow meta;
     private volatile HistoryState historyState;
 
@@ -174,6 +175,7 @@ public final class EntryApplier {
         context.access().resume();
         context.events().seal();
         context.result().setWorkBeforeItems(rows.work());
+        skippedSessions = entry.getSkippedSessionsList();
         backlog.apply(entry, listener);
         removeUnreachable();
         context.access().settle();
@@ -256,6 +258,10 @@ public final class EntryApplier {
             return;
         }
         rows.actFor(row.getUser());
+        if (!skippedSessions.isEmpty() && skippedSessions.contains(session.value())) {
+            context.replies().acknowledge(session, command.getAcknowledgedList());
+            return;
+        }
         if (!context.replies().admit(session, row, command)) {
             return;
         }

@@ -58,6 +58,12 @@ final class BugsOfDeferredWork {
                         "progress.apply(row.getItem(), row.getTerm());",
                         "context.meta().setItemsApplied(context.meta().getItemsApplied() + 1);"),
                 SeededBug.of(
+                        "a skipped command loses its acknowledgements",
+                        Set.of(Invariant.EXACTLY_ONCE, Invariant.SEMANTICS),
+                        "core/EntryApplier.java",
+                        "context.replies().acknowledge(session, command.getAcknowledgedList());",
+                        ""),
+                SeededBug.of(
                         "items of the backlog are applied twice",
                         Set.of(Invariant.EXACTLY_ONCE, Invariant.SEMANTICS),
                         "core/Backlog.java",

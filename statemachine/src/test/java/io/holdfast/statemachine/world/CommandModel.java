@@ -16,7 +16,7 @@ final class CommandModel {
         this.world = world;
     }
 
-    void apply(SessionCommand item) {
+    void apply(SessionCommand item, boolean isSkipped) {
         Command command = item.getCommand();
         world.session = item.getSession();
         world.sequence = command.getSequence();
@@ -27,6 +27,8 @@ final class CommandModel {
         if (world.isSessionEnding(world.session)) {
             world.serving.catchUp(0);
             world.reported.refused(Invariant.SEMANTICS, world.session, world.sequence, RefusalCode.SESSION_ENDED);
+        } else if (isSkipped) {
+            acknowledge(own.id, command.getAcknowledgedList());
         } else if (world.sequence <= own.lastSequence) {
             toldAgain(own);
         } else if (world.sequence > own.lastSequence + 1) {

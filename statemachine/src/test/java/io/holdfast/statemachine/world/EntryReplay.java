@@ -10,6 +10,7 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.View;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /** Applies entries to the model of a world, after the kernel has applied them, and as far as the kernel did. */
 final class EntryReplay {
@@ -18,6 +19,7 @@ final class EntryReplay {
     /** Items of the log that are not applied yet. */
     private final Deque<Received> backlog = new ArrayDeque<>();
 
+    private List<Long> skipped = List.of();
     private long itemsApplied;
     private int opened;
     private long revision;
@@ -41,6 +43,7 @@ final class EntryReplay {
         revision = revisionAfter;
         world.now = Math.max(world.now, entry.getTimeNanos());
         entry.getItemsList().forEach(item -> backlog.add(new Received(world.term, item)));
+        skipped = entry.getSkippedSessionsList();
         world.ends.ended.clear();
         opened = 0;
         world.serving.enter(places.afterTimers());
@@ -119,7 +122,9 @@ final class EntryReplay {
                     item.getExpire().getSessionsList().forEach(id -> world.ends.begin(id, true));
                 }
             }
-            case COMMAND -> commands.apply(item.getCommand());
+            case COMMAND ->
+                commands.apply(
+                        item.getCommand(), skipped.contains(item.getCommand().getSession()));
             case COLLECT -> world.garbage.begin();
             case ACKNOWLEDGE ->
                 commands.acknowledge(

@@ -35,6 +35,7 @@ public final class RareOperations {
         expiry();
         keptEntries();
         singleCalls();
+        log.skip(session);
         refusals();
         longList();
         quotas();

@@ -101,6 +101,25 @@ final class RecordingLog {
                 .orElse(Outcome.getDefaultInstance());
     }
 
+    /** Leaves a command in the backlog, and skips it. */
+    void skip(long session) {
+        long next = sequences.getOrDefault(session, 0L) + 1;
+        LogEntry.Builder entry = emptyEntry().setWork(1);
+        for (long sequence = next; sequence <= next + 1; sequence++) {
+            entry.addItemsBuilder()
+                    .getCommandBuilder()
+                    .setSession(session)
+                    .getCommandBuilder()
+                    .setSequence(sequence)
+                    .addAcknowledged(sequence - 1)
+                    .getCancelBuilder();
+        }
+        assertThat(append(entry.build()).backlog()).isEqualTo(1);
+        assertThat(append(emptyEntry().addSkippedSessions(session).build()).completions())
+                .isEmpty();
+        sequences.put(session, next);
+    }
+
     /** Closes a session, and keeps its bound entries with a tag. */
     void close(long session, long keptTag) {
         apply("close { session: " + session + " kept_tags: " + keptTag + " }");

@@ -115,6 +115,9 @@ final class TrafficGenerator {
             }
         }
         sessions(entry);
+        if (crowded && !watched && clock % 16 == 15 && !clients.isEmpty()) {
+            entry.addSkippedSessions(clients.get(0).session);
+        }
         if (random.oneIn(100)) {
             entry.addItems(LogItem.newBuilder().setMark(MarkState.getDefaultInstance()));
         }

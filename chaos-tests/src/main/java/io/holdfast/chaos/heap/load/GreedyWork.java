@@ -62,7 +62,7 @@ final class GreedyWork implements Runnable {
             case 0 -> times(MANY_LARGE, i -> bounded.putAsync(large));
             case 1 -> {
                 await(times(MANY_LARGE, i -> dict.putAsync(i, large)), MOST_SECONDS);
-                yield times(MANY_LARGE, dict::removeAsync);
+                yield times(2 * MANY_LARGE, i -> dict.removeAsync(i - MANY_LARGE)); // absent keys mislead estimates
             }
             case 2 -> {
                 dict.put(0L, large);

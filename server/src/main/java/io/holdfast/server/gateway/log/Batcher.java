@@ -52,6 +52,9 @@ public final class Batcher implements AutoCloseable {
     /** Callbacks for the next entry. They do not depend on the state, so they overtake requests that wait. */
     private final Set<GatewayRequest.CommitCallback> callbacks = new LinkedHashSet<>();
 
+    /** Sessions whose commands in the backlog are skipped. Empty unless {@link #held}. */
+    private final Set<SessionId> skipped = new LinkedHashSet<>();
+
     private boolean due;
     /** True while items of earlier entries are left to apply. Later entries carry no items until then. */
     private boolean held;
@@ -82,6 +85,9 @@ public final class Batcher implements AutoCloseable {
     /** Contents of one entry. It receives the results of the entry, as the listener of its {@link LogBatch}. */
     public interface Batch {
         void add(GatewayRequest request);
+
+        /** Lets the entry skip the commands of a session that earlier entries have left. */
+        void skip(SessionId session);
 
         /** Returns the batch for the log, with the cluster version, and the current log time and budget of work. */
         LogBatch toBatch(int version);
@@ -167,9 +173,22 @@ public final class Batcher implements AutoCloseable {
     public synchronized void entryApplied(boolean isBehind, boolean isUnfinished) {
         boolean isReleased = held && !isBehind;
         held = isBehind;
+        if (isReleased) {
+            skipped.clear();
+        }
         entryDue |= isUnfinished;
         if (isUnfinished || (isReleased && !queue.isEmpty())) {
             wake();
+        }
+    }
+
+    /**
+     * Lets the next entries skip the commands of a session, until no item of earlier entries is left. They have no
+     * items themselves, so they skip no command that is added after this call.
+     */
+    public synchronized void skipBacklog(SessionId session) {
+        if (held) {
+            skipped.add(session);
         }
     }
 
@@ -211,6 +230,7 @@ public final class Batcher implements AutoCloseable {
     public synchronized void clear() {
         queue.clear();
         callbacks.clear();
+        skipped.clear();
         queuedForEntry = 0;
         entryDue = false;
         due = false;
@@ -312,7 +332,9 @@ public final class Batcher implements AutoCloseable {
         Batch next = batches.apply(term);
         long units = estimates.room(leadership.pace().units());
         BatchRoom room = new BatchRoom(estimates, units, maxBytes);
-        if (!held) {
+        if (held) {
+            skipped.forEach(next::skip);
+        } else {
             queue.fill(units, room::add);
         }
         List<WindowShare> shares = fill(next, room);

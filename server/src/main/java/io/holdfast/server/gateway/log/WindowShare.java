@@ -23,6 +23,15 @@ public record WindowShare(Window window, long cost, int largeResult) {
          * the commands that are dropped leave no gap. Only the thread that appends calls this method.
          */
         boolean isRevoked();
+
+        /**
+         * Ends the stream, so that its client sends all commands without an outcome again. Returns false, and does
+         * nothing, for a client that cannot do that.
+         */
+        boolean withdraw();
+
+        /** Returns whether {@link #withdraw} has succeeded. Then no further command of the stream enters the log. */
+        boolean isWithdrawn();
     }
 
     /** Releases the share, because the request was applied. From then on, the actual size of its result counts. */

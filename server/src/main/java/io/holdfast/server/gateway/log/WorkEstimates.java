@@ -37,18 +37,14 @@ public final class WorkEstimates {
         return of(item, key(item));
     }
 
-    int of(LogItem item, long key) {
+    /** Returns the same for an item whose key is known. */
+    public int of(LogItem item, long key) {
         long stored = means.get(index(key));
         float first = item.hasCommand() ? FIRST_COMMAND_UNITS : FIRST_OTHER_UNITS;
         return 1 + visibleUnits(item) + (int) (belongsTo(stored, key) ? mean(stored) : first);
     }
 
     /** Notes the units that an item took. */
-    public void learn(LogItem item, long work) {
-        learn(item, key(item), work);
-    }
-
-    /** Notes the same for an item whose key is known. */
     public void learn(LogItem item, long key, long work) {
         long stored = means.get(index(key));
         float rest = Math.max(0, work - visibleUnits(item));
@@ -78,7 +74,7 @@ public final class WorkEstimates {
     }
 
     /** Returns a hash whose high half is not 0. Items other than commands have one key for all sessions. */
-    static long key(LogItem item) {
+    public static long key(LogItem item) {
         return key(
                 item,
                 item.hasCommand()

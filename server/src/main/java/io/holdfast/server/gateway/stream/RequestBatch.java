@@ -11,6 +11,7 @@ import io.holdfast.server.gateway.log.EntryPace;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.gateway.log.WindowShare;
+import io.holdfast.server.gateway.log.WorkEstimates;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.core.ReadContext;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,11 +53,14 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     private final List<StreamRequest.CursorRequest> cursors = new ArrayList<>();
     private final List<PositionedRequest> reads = new ArrayList<>();
     private final List<StreamRequest.QueryRequest> deferred = new ArrayList<>();
-    /** Appended items whose work is not known yet, with the keys of their estimates. */
-    private final Queue<GatewayRequest.Append> unapplied = new ArrayDeque<>();
+    /** The items of the entry that are not applied yet. */
+    private final Queue<Item> unapplied = new ArrayDeque<>();
 
     /** Work of each stream's queries that should have been deferred. */
     private final Map<SessionStream, Long> excessWork = new HashMap<>();
+
+    /** True once the entry is applied. Its remaining items are in the backlog. */
+    private boolean isApplied;
 
     private boolean hasDeferred;
     private long queryWork;
@@ -65,6 +70,18 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     /** Request that reads the state before the item at that position is applied. */
     private record PositionedRequest(int position, GatewayRequest request) {}
 
+    /**
+     * Item of the entry.
+     *
+     * @param estimate its estimated units of work when it was added
+     * @param window that of its stream if it is a command; else null
+     */
+    private record Item(LogItem content, long workKey, int estimate, WindowShare.@Nullable Window window) {
+        SessionId session() {
+            return new SessionId(content.getCommand().getSession());
+        }
+    }
+
     RequestBatch(LeaderTerm term, ResultDelivery delivery) {
         this.term = term;
         this.delivery = delivery;
@@ -73,19 +90,13 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     @Override
     public void add(GatewayRequest request) {
         if (request instanceof GatewayRequest.Append append) {
-            WindowShare share = append.share();
-            if (share != null && share.window().isRevoked()) {
-                addOnlyAcknowledgements(append.item());
-            } else {
-                entry.addItems(append.item());
-                unapplied.add(append);
-            }
+            append(append);
         } else if (request instanceof GatewayRequest.SessionOpening opening) {
             if (opening.begin().getAsBoolean()) {
-                entry.addItems(opening.item());
+                addItem(opening.item());
             }
         } else if (request instanceof GatewayRequest.GarbageCollection collection) {
-            entry.addItems(collection.item());
+            addItem(collection.item());
             collections.add(collection.result());
         } else if (request instanceof StreamRequest.CursorRequest cursor) {
             cursors.add(cursor);
@@ -96,18 +107,43 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
         }
     }
 
+    private void append(GatewayRequest.Append append) {
+        LogItem item = append.item();
+        WindowShare share = append.share();
+        WindowShare.Window window = share == null ? null : share.window();
+        if (window != null && (window.isRevoked() || (item.hasCommand() && window.isWithdrawn()))) {
+            addOnlyAcknowledgements(item);
+        } else {
+            addItem(item, append.workKey(), item.hasCommand() ? window : null);
+        }
+    }
+
+    private void addItem(LogItem item) {
+        addItem(item, WorkEstimates.key(item), null);
+    }
+
+    private void addItem(LogItem item, long workKey, WindowShare.@Nullable Window window) {
+        entry.addItems(item);
+        unapplied.add(new Item(item, workKey, term.pace().estimates().of(item, workKey), window));
+    }
+
+    @Override
+    public void skip(SessionId session) {
+        entry.addSkippedSessions(session.value());
+    }
+
     /**
-     * Drops an item of a stream whose credentials were revoked. A client with newer ones sends it again. Its
-     * acknowledgements stay, because the end of the session must not take back items that the client has.
+     * Drops an item that its client sends again, if its credentials are still valid. Its acknowledgements stay, because
+     * the end of the session must not take back items that the client has.
      */
     private void addOnlyAcknowledgements(LogItem item) {
         if (item.hasAcknowledge()) {
-            entry.addItems(item);
+            addItem(item);
         }
         SessionCommand command = item.getCommand();
         for (List<Long> some :
                 Lists.partition(command.getCommand().getAcknowledgedList(), Limits.ACKNOWLEDGED_PER_COMMAND)) {
-            entry.addItems(LogItems.acknowledge(new SessionId(command.getSession()), some));
+            addItem(LogItems.acknowledge(new SessionId(command.getSession()), some));
         }
     }
 
@@ -160,13 +196,14 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // an item that was read from the backlog is another object
     public void onItem(LogItem item, long work) {
-        GatewayRequest.Append next = unapplied.peek();
-        if (next != null && next.item() == item) {
-            term.pace().estimates().learn(item, unapplied.remove().workKey(), work);
-        } else {
-            term.pace().estimates().learn(item, work);
+        Item next = unapplied.poll();
+        if (next == null || (next.window() != null && next.window().isWithdrawn())) {
+            return; // a skipped command says nothing about its work
+        }
+        term.pace().estimates().learn(item, next.workKey(), work);
+        if (next.window() != null && isApplied) {
+            delivery.overruns.applied(next.session(), work - next.estimate());
         }
     }
 
@@ -217,6 +254,12 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     public void applied(ApplyResult applied) {
         term.pace().end(applied.work());
         term.pace().estimates().learnWorkBeforeItems(applied.workBeforeItems());
+        isApplied = true;
+        for (Item left : unapplied) {
+            if (left.window() != null) {
+                delivery.overruns.waits(left.session(), left.window());
+            }
+        }
         try {
             delivery.collecting(collections);
             // else the state at the position of the cursors is not reached yet

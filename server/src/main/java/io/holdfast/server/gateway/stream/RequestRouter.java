@@ -22,6 +22,7 @@ import io.holdfast.statemachine.access.Call;
 import io.holdfast.statemachine.core.ReadContext;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.SessionCommand;
+import io.holdfast.statemachine.log.SessionMode;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,19 @@ final class RequestRouter implements RequestWindow.Target {
     @Override
     public void failed(RuntimeException failure) {
         stream.failed(failure);
+    }
+
+    @Override
+    public boolean endForResend() {
+        if (stream.identity.mode() != SessionMode.STREAM) {
+            return false;
+        }
+        stream.refuse(
+                "The commands of this session would delay all others by more than " + Overruns.MOST_ENTRIES
+                        + " log entries (" + Overruns.LIMIT + "). Connect again, and send all commands without an"
+                        + " outcome in order.",
+                true);
+        return true;
     }
 
     /** Returns whether a request frees something, or only repeats a result, so that no rate may refuse it. */

@@ -72,6 +72,9 @@ final class RequestWindow implements WindowShare.Window {
 
         /** Reports that a request could not be forwarded. */
         void failed(RuntimeException failure);
+
+        /** Does the part of {@link WindowShare.Window#withdraw} that concerns the stream. */
+        boolean endForResend();
     }
 
     /**
@@ -106,6 +109,7 @@ final class RequestWindow implements WindowShare.Window {
 
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
     private volatile boolean closed;
+    private volatile boolean withdrawn;
     private boolean revoked;
 
     /** Description of the first request, while it waits for room. Only the thread in {@link #pump} uses it. */
@@ -272,6 +276,17 @@ final class RequestWindow implements WindowShare.Window {
     public boolean isRevoked() {
         revoked = revoked || (closed && !target.isValid());
         return revoked;
+    }
+
+    @Override
+    public boolean withdraw() {
+        withdrawn = withdrawn || target.endForResend();
+        return withdrawn;
+    }
+
+    @Override
+    public boolean isWithdrawn() {
+        return withdrawn;
     }
 
     /** Drops the requests that wait, and all that are added later, except for their acknowledgements. */

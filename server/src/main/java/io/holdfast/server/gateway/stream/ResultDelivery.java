@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>Only the listeners of batches call its methods, one at a time.
  */
 final class ResultDelivery {
+    final Overruns overruns;
+
     private final Leadership leadership;
     private final StreamRegistry streams;
     private final SessionHandshake handshake;
@@ -52,6 +54,7 @@ final class ResultDelivery {
         this.batcher = log.batcher();
         this.flow = flow;
         this.metrics = metrics;
+        this.overruns = new Overruns(streams, batcher, metrics);
     }
 
     void afterEachEntry(Runnable action) {
@@ -135,6 +138,7 @@ final class ResultDelivery {
         }
         operators.applied(applied);
         batcher.entryApplied(applied.backlog() > 0, applied.isUnfinished());
+        overruns.entryApplied(term, applied.backlog());
         afterEntry.run();
         flow.endSlowReaders();
         flow.resumeReading();

@@ -72,9 +72,13 @@ class BatchRoomTest {
         assertThat(room.add(add(1))).isFalse();
     }
 
+    private void learn(LogItem item, long work) {
+        estimates.learn(item, WorkEstimates.key(item), work);
+    }
+
     @Test
     void items_endWithTheOneThatExceedsTheWork() {
-        estimates.learn(item(1, Requests.add(1, 1, 1)), 3_000);
+        learn(item(1, Requests.add(1, 1, 1)), 3_000);
 
         assertThat(fill(add(1))).isEqualTo(4);
     }
@@ -82,9 +86,9 @@ class BatchRoomTest {
     @Test
     void estimate_followsTheWorkOfItsSessionAndOperation() {
         LogItem costly = item(1, Requests.add(1, 1, 1));
-        estimates.learn(costly, 20);
+        learn(costly, 20);
         for (int i = 0; i < 50; i++) {
-            estimates.learn(costly, 2_000);
+            learn(costly, 2_000);
         }
 
         assertThat(estimates.of(costly)).isBetween(1_990, 2_010);

@@ -5,6 +5,7 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.gateway.stream.LeadingGateway;
 import io.holdfast.server.metrics.LimitMetrics;
@@ -141,7 +142,7 @@ class BatcherTest {
     void thirdEntryInFlight_waits_whileTwoHaveTheWorkOfAllBudgets() throws InterruptedException {
         LogItem open =
                 LogItem.newBuilder().setOpen(OpenSession.getDefaultInstance()).build();
-        leadership.pace().estimates().learn(open, 2L * EntryPace.MOST_UNITS);
+        leadership.pace().estimates().learn(open, WorkEstimates.key(open), 2L * EntryPace.MOST_UNITS);
         try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
             wide.start(results.gateway.service()::newBatch);
             IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
@@ -278,6 +279,29 @@ class BatcherTest {
         apply();
 
         requireNoBatch();
+    }
+
+    @Test
+    void skip_isInEachEntryWhileItemsAreLeft_andInNoOther() throws InterruptedException {
+        batcher.skipBacklog(new SessionId(7));
+        batcher.entryApplied(true, true);
+        assertThat(skippedByNextBatch()).isEmpty();
+
+        batcher.skipBacklog(new SessionId(8));
+        for (int i = 0; i < 2; i++) {
+            batcher.entryApplied(true, true);
+            assertThat(skippedByNextBatch()).containsExactly(8L);
+        }
+        batcher.entryApplied(false, false);
+        batcher.entryApplied(true, true);
+        assertThat(skippedByNextBatch()).isEmpty();
+    }
+
+    private List<Long> skippedByNextBatch() throws InterruptedException {
+        LogBatch next = appended.poll(30, TimeUnit.SECONDS);
+        assertThat(next).isNotNull();
+        apply();
+        return next.entry().getSkippedSessionsList();
     }
 
     @Test

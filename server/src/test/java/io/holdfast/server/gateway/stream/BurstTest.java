@@ -2,7 +2,9 @@
 package io.holdfast.server.gateway.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Command;
@@ -36,6 +38,9 @@ import org.junit.jupiter.api.Test;
 class BurstTest {
     private static final int SESSIONS = 10;
     private static final int EACH = 2_000;
+    private static final int LARGE_VALUES = 50;
+    private static final int LARGE_BYTES = 1_000_000;
+    private static final long QUERY = 1_000_000;
 
     /** Budget of each entry. The gateway does not choose it, because its choice depends on the clock. */
     private static final int WORK = EntryPace.MOST_UNITS;
@@ -50,6 +55,7 @@ class BurstTest {
     private Client bystander;
     private long value;
     private long lock;
+    private long dict;
 
     private record Appended(LogBatch batch, CompletableFuture<Void> applied) {}
 
@@ -164,7 +170,7 @@ class BurstTest {
 
     @Test
     void singleCall_overtakesLargeValues() {
-        long dict = bystander.open(number -> Requests.openDict(number, "dict"));
+        dict = bystander.open(number -> Requests.openDict(number, "dict"));
         var large = Requests.binary(new byte[100_000]);
         busy.forEach(client ->
                 client.send(20, number -> Requests.request(Requests.put(number, dict, Requests.integer(1), large))));
@@ -173,6 +179,88 @@ class BurstTest {
         assertThat(leader.gateway.streams().queuedBytes())
                 .as("the burst is not over")
                 .isPositive();
+    }
+
+    @Test
+    void singleCall_overtakesCommandsThatWereUnderestimated() {
+        removeLargeValues(LARGE_VALUES, ClusterVersions.LATEST);
+        applyUntil(() -> leader.kernel.earliestTimer() == 0);
+
+        assertThat(bystander.call(number -> Requests.add(number, value, 1))).isLessThanOrEqualTo(MOST_ENTRIES + 2);
+        assertThat(leader.metrics.refused(Overruns.LIMIT)).isEqualTo(1);
+    }
+
+    @Test
+    void earlierClusterVersion_skipsNoCommand() {
+        removeLargeValues(LARGE_VALUES, ClusterVersions.SKIPPED_COMMANDS - 1);
+        applyUntil(() -> leader.kernel.earliestTimer() == 0);
+
+        assertThat(bystander.call(number -> Requests.add(number, value, 1))).isGreaterThan(LARGE_VALUES / 3);
+        assertThat(busy.get(0).transport.completed).isFalse();
+    }
+
+    @Test
+    void skippedCommands_takeEffectOnceOverTheNextStream_andNoQueryMissesThem() {
+        Client before = busy.get(0);
+        LongFunction<Request> remove = removeLargeValues(LARGE_VALUES, ClusterVersions.LATEST);
+        long last = before.sequence;
+        before.send(1, number -> Requests.request(Requests.size(QUERY, dict)));
+        applyUntil(() -> before.transport.completed);
+        assertThat(before.transport.frames).anyMatch(frame -> frame.getRefused().getRetry());
+
+        Client resumed = new Client(Hello.newBuilder().setResume(before.key()));
+        applyUntil(resumed::isWelcomed);
+        assertThat(resumed.transport.frames.get(0).getWelcome().getLastSequence())
+                .isLessThan(last);
+        resumed.sequence = before.results().count();
+        resumed.send((int) (last - resumed.sequence), remove);
+        resumed.send(1, number -> Requests.request(Requests.size(QUERY, dict)));
+        applyUntil(() -> resumed.results().anyMatch(Result::hasAnswer));
+
+        List<Result> results =
+                Stream.concat(before.results(), resumed.results()).toList();
+        assertThat(results.stream()
+                        .filter(result -> result.getSerializedSize() > LARGE_BYTES)
+                        .map(Result::getId))
+                .containsExactlyElementsOf(LongStream.rangeClosed(last - LARGE_VALUES + 1, last)
+                        .boxed()
+                        .toList());
+        assertThat(results.stream().filter(Result::hasAnswer)).singleElement().returns(0L, result ->
+                (long) result.getAnswer().getDict().getSize());
+        assertThat(resumed.transport.completed).isFalse();
+    }
+
+    @Test
+    void fewUnderestimatedCommands_keepTheirStream() {
+        removeLargeValues(Overruns.MOST_ENTRIES, ClusterVersions.LATEST);
+        Client client = busy.get(0);
+
+        applyUntil(() -> client.transport.completed || client.results().count() == client.sequence);
+
+        assertThat(client.transport.completed).isFalse();
+    }
+
+    /** Lets a client remove large values at once, after removals that found nothing. Returns its requests. */
+    private LongFunction<Request> removeLargeValues(int count, int version) {
+        leader.gateway.leadership().raiseVersion(1, version);
+        Client client = busy.get(0);
+        dict = bystander.open(number -> Requests.openDict(number, "dict"));
+        var large = Requests.binary(new byte[LARGE_BYTES]);
+        LongFunction<Command> remove = number -> Requests.remove(number, dict, Requests.integer(number));
+        while (client.sequence < 60) {
+            client.call(remove);
+        }
+        for (long key = client.sequence + 1; key <= client.sequence + count; key++) {
+            var each = Requests.integer(key);
+            bystander.call(number -> Requests.put(number, dict, each, large));
+        }
+        for (int entries = 1; entries <= 2; entries++) { // so that the removals wait for one batch
+            int appended = entries;
+            busy.get(1).send(1, number -> Requests.request(Requests.add(number, value, 1)));
+            await().until(() -> inFlight.size() >= appended);
+        }
+        client.send(count, number -> Requests.request(remove.apply(number)));
+        return number -> Requests.request(remove.apply(number));
     }
 
     @Test

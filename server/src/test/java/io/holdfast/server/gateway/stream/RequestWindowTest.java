@@ -68,6 +68,11 @@ class RequestWindowTest {
         }
 
         @Override
+        public boolean endForResend() {
+            return true;
+        }
+
+        @Override
         public boolean hasRoom() {
             return hasRoom;
         }
