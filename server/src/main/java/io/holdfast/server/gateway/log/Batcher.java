@@ -297,9 +297,7 @@ public final class Batcher implements AutoCloseable {
                 submit(next).whenComplete((nothing, failure) -> completed(next, began, failure));
     }
 
-    /**
-     * Converts an exception into a failed future: it must not end the thread, or this leader would append nothing more.
-     */
+    /** Converts an exception into a failed future. If it ended the thread, this leader would append nothing more. */
     private static CompletableFuture<Void> submit(Filled next) {
         try {
             return next.isEntry() ? next.log().append(next.batch()) : next.log().confirm(next.batch());
@@ -368,10 +366,7 @@ public final class Batcher implements AutoCloseable {
         return shares;
     }
 
-    /**
-     * Waits until there is something to append and room for it. Returns the current term; null if this batcher is
-     * closed.
-     */
+    /** Waits until there is something to append and room for it. Returns the term; null if this batcher is closed. */
     private @Nullable LeaderTerm awaitTurn() throws InterruptedException {
         while (!closed) {
             awaitsSpacing = due && mayAppendSpaced();
