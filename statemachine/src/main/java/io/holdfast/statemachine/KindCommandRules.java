@@ -5,8 +5,11 @@ import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ReplyOrBuilder;
 import io.holdfast.protocol.v1.Transaction;
 import io.holdfast.statemachine.core.CommandRules;
+import io.holdfast.statemachine.dict.DictKeys;
 import io.holdfast.statemachine.list.ListMachine;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.View;
+import org.jspecify.annotations.Nullable;
 
 /** Names the commands that need an exception from a rule of the kernel. */
 record KindCommandRules(ListMachine list) implements CommandRules {
@@ -32,6 +35,11 @@ record KindCommandRules(ListMachine list) implements CommandRules {
     @Override
     public boolean waitsAlone(View view, Command parked) {
         return parked.hasList() && list.waitsAlone(view, parked);
+    }
+
+    @Override
+    public @Nullable Key rowToRead(View view, Command command) {
+        return command.hasDict() ? DictKeys.entryOf(view, command.getDict()) : null;
     }
 
     @Override

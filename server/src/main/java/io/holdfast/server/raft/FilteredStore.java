@@ -6,12 +6,14 @@ import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.server.threads.NodeThreads;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
 import io.holdfast.statemachine.store.StoreReader;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,12 @@ final class FilteredStore extends WatchedStore {
             missed(table(key));
         }
         return value;
+    }
+
+    @Override
+    public Map<Key, byte[]> getSome(List<Key> keys) {
+        List<Key> likely = keys.stream().filter(key -> !isAbsent(key.bytes())).toList();
+        return likely.isEmpty() ? Map.of() : super.getSome(likely);
     }
 
     /** Returns true only if the store certainly lacks the key. */

@@ -2,11 +2,13 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.StoreStatistics;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,11 @@ class WatchedStore implements Store {
     @Override
     public byte @Nullable [] get(byte[] key) {
         return reader.get(key);
+    }
+
+    @Override
+    public Map<Key, byte[]> getSome(List<Key> keys) {
+        return watch(() -> store.getSome(keys));
     }
 
     @Override

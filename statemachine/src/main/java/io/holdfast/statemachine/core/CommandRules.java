@@ -3,7 +3,9 @@ package io.holdfast.statemachine.core;
 
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ReplyOrBuilder;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.View;
+import org.jspecify.annotations.Nullable;
 
 /** Exceptions that single commands need from the rules of the kernel. False is safe for a new kind. */
 public interface CommandRules {
@@ -19,6 +21,13 @@ public interface CommandRules {
 
     /** Returns whether a command that was just parked waits for nothing but its own work. */
     boolean waitsAlone(View view, Command parked);
+
+    /**
+     * Returns the key of a row that a command probably reads, and that is often not cached; null if there is none. The
+     * command is not checked yet.
+     */
+    @Nullable
+    Key rowToRead(View view, Command command);
 
     /** Returns whether a reply grants something that is usable only later. */
     boolean isDelayed(ReplyOrBuilder reply);

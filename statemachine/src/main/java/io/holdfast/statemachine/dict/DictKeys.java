@@ -3,6 +3,7 @@ package io.holdfast.statemachine.dict;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Fingerprints;
+import io.holdfast.protocol.v1.DictCommand;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The content of a key begins with its length. So a sorted dict stores entries under the bare text ({@link
  * SortedKeys}), which has no fingerprint.
  */
-final class DictKeys {
+public final class DictKeys {
     /** First byte of an alias. No serialized value begins with it. */
     private static final ByteString ALIAS = ByteString.copyFrom(new byte[] {0});
 
@@ -52,6 +53,22 @@ final class DictKeys {
         return dict.getSorted()
                 ? SortedKeys.rowKey(dict, key.getTextBytes())
                 : DictTables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key));
+    }
+
+    /** Returns the row key of the entry that an unchecked command reads; null unless it names one simple key. */
+    public static @Nullable Key entryOf(View view, DictCommand command) {
+        Value key = switch (command.getOperationCase()) {
+            case PUT -> command.getPut().getKey();
+            case PUT_IF_ABSENT -> command.getPutIfAbsent().getKey();
+            case REMOVE -> command.getRemove().getKey();
+            case REPLACE -> command.getReplace().getKey();
+            case CLEAR, POP_ITEM, UPDATE, OPERATION_NOT_SET -> Value.getDefaultInstance();
+        };
+        if (!key.hasText() && !key.hasInteger() && !key.hasBinary()) {
+            return null;
+        }
+        DictRow dict = view.get(DictTables.DICTS, DictTables.DICTS.key(command.getObject()));
+        return dict == null ? null : entry(dict, key);
     }
 
     /** Returns the row key of the alias of a fingerprint. */

@@ -92,6 +92,21 @@ public final class BufferedStore implements Store {
     }
 
     @Override
+    public Map<Key, byte[]> getSome(List<Key> keys) {
+        List<Key> below;
+        synchronized (this) {
+            below = keys.stream()
+                    .filter(key -> buffered(key) == null && encoded.get(key) == null)
+                    .toList();
+        }
+        Map<Key, byte[]> found = below.isEmpty() ? Map.of() : store.getSome(below);
+        synchronized (this) {
+            found.forEach(encoded::add);
+        }
+        return found;
+    }
+
+    @Override
     public @Nullable MessageLite decoded(Key key) {
         Change change = buffered(key);
         return change == null ? null : change.row;

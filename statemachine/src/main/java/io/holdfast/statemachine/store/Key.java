@@ -118,7 +118,7 @@ public final class Key implements Comparable<Key> {
     }
 
     /** Returns the bytes of the key. The caller must not change them. */
-    byte[] bytes() {
+    public byte[] bytes() {
         if (whole != null) {
             return whole;
         }

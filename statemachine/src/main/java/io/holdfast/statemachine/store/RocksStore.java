@@ -4,6 +4,7 @@ package io.holdfast.statemachine.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -59,17 +60,11 @@ public final class RocksStore implements Store {
      * MiB in one shard would evict each other, and every read of a missing row would load filters again.
      */
     private static final int BLOCK_CACHE_SHARD_BITS = 2;
-    /**
-     * Size of blocks, four times RocksDB's default. Rows are small, and larger blocks make the index of many rows
-     * smaller.
-     */
-    private static final long BLOCK_BYTES = 16L << 10;
+    /** Share of the cache for indexes, filters and blocks that were read again. Random reads would evict them. */
+    private static final double PROTECTED_SHARE = 0.7;
 
-    /**
-     * Number of new tables from which RocksDB merges them into the next level, twice its default. Each local snapshot
-     * adds a small table, and each merge rewrites that whole level. More tables would slow down reads.
-     */
-    private static final int TABLES_PER_MERGE = 8;
+    /** Bytes after which {@link #getSome} reads no further rows. */
+    private static final long SOME_BYTES = 1L << 20;
 
     private static final int FILES_OF_A_CHECKPOINT = 16;
     /** Upper bound on the header of a write batch, and on that of each of its records. */
@@ -84,13 +79,14 @@ public final class RocksStore implements Store {
     private final Options options;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions readOptions = new ReadOptions();
+    private final ReadOptions someOptions = new ReadOptions().setValueSizeSoftLimit(SOME_BYTES);
     private final RocksDB db;
     private final Path files;
     /** True if rows may have been removed since the last complete compaction. */
     private volatile boolean hasGarbage = true;
 
     private RocksStore(Path folder, StoreMemory memory) throws RocksDBException {
-        blockCache = new LRUCache(memory.blockCacheBytes(), BLOCK_CACHE_SHARD_BITS);
+        blockCache = new LRUCache(memory.blockCacheBytes(), BLOCK_CACHE_SHARD_BITS, false, PROTECTED_SHARE);
         files = folder;
         options = new Options()
                 .setCreateIfMissing(true)
@@ -109,14 +105,13 @@ public final class RocksStore implements Store {
                 .setMaxOpenFiles(512)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(4L << 20)
-                .setLevel0FileNumCompactionTrigger(TABLES_PER_MERGE)
+                .setLevel0FileNumCompactionTrigger(NewTables.MOST)
                 .setMaxBytesForLevelBase(MEMTABLES * memory.memtableBytes()) // full tables are merged sooner
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(blockCache)
                         .setFilterPolicy(bloomFilter)
-                        .setBlockSize(BLOCK_BYTES)
                         .setIndexType(IndexType.kTwoLevelIndexSearch)
                         .setPartitionFilters(true)
                         .setPinTopLevelIndexAndFilter(true)
@@ -149,6 +144,23 @@ public final class RocksStore implements Store {
     private byte @Nullable [] get(ReadOptions how, byte[] key) {
         try {
             return db.get(how, key);
+        } catch (RocksDBException e) {
+            throw new StoreException("cannot read the store: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Map<Key, byte[]> getSome(List<Key> keys) {
+        try {
+            List<byte[]> values =
+                    db.multiGetAsList(someOptions, keys.stream().map(Key::bytes).toList());
+            Map<Key, byte[]> found = new LinkedHashMap<>(2 * keys.size());
+            for (int i = 0; i < keys.size(); i++) {
+                if (values.get(i) != null) { // null also stands for an error, which get reports
+                    found.put(keys.get(i), values.get(i));
+                }
+            }
+            return found;
         } catch (RocksDBException e) {
             throw new StoreException("cannot read the store: " + e.getMessage(), e);
         }
@@ -222,6 +234,7 @@ public final class RocksStore implements Store {
     public void checkpoint(Path folder) {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
             checkpoint.createCheckpoint(folder.toString());
+            NewTables.merge(db);
         } catch (RocksDBException e) {
             throw new StoreException("cannot write a checkpoint to " + folder + ": " + e.getMessage(), e);
         }
@@ -274,6 +287,7 @@ public final class RocksStore implements Store {
     public void close() {
         db.close();
         readOptions.close();
+        someOptions.close();
         writeOptions.close();
         options.close();
         bloomFilter.close();

@@ -37,6 +37,7 @@ public final class Rows implements View {
     private final StoreReader store;
     private final Consumer<List<Store.Change>> writer;
     private final RowCache cache;
+    private final ReadAhead ahead;
     private final Changes changes = new Changes();
     private final List<Undo> undo = new ArrayList<>();
     private final List<Replacement> replacements = new ArrayList<>();
@@ -75,6 +76,7 @@ public final class Rows implements View {
         this.store = store;
         this.writer = writer;
         this.cache = cache;
+        this.ahead = new ReadAhead(store);
     }
 
     /**
@@ -161,6 +163,15 @@ public final class Rows implements View {
         return result;
     }
 
+    /** Reads rows together that this entry is about to read. It counts no work, and mostly ignores the supplier. */
+    public void readAhead(Supplier<List<Key>> keys) {
+        if (ahead.isUseful()) {
+            ahead.read(uncounted(keys).stream()
+                    .filter(key -> cache.get(key) == null)
+                    .toList());
+        }
+    }
+
     @Override
     public <R extends MessageLite> @Nullable R get(Table<R> table, Key key) {
         return counted(table, find(table, key, true));
@@ -205,7 +216,7 @@ public final class Rows implements View {
         if (cached != null) {
             return cast(cached);
         }
-        byte[] bytes = store.get(key.bytes());
+        byte[] bytes = ahead.get(key);
         if (bytes == null) {
             return null;
         }
@@ -381,6 +392,7 @@ public final class Rows implements View {
 
     /** Writes all changes to the store at once. */
     public void commit() {
+        ahead.endEntry();
         Store.Change[] all = changes.toArray();
         for (int i = 0; i < all.length; i++) {
             all[i] = settle(all[i]);

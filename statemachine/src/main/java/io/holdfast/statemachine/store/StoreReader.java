@@ -2,12 +2,19 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Read access to a store. Keys are sorted as unsigned bytes. */
 public interface StoreReader extends AutoCloseable {
     /** Returns the value of a key; null if there is none. */
     byte @Nullable [] get(byte[] key);
+
+    /** Returns the values of those keys that are cheaper to read together. A key that is left out may exist. */
+    default Map<Key, byte[]> getSome(List<Key> keys) {
+        return Map.of();
+    }
 
     /** Returns a row that the store has as a message; null if the caller needs {@link #get}. */
     default @Nullable MessageLite decoded(Key key) {

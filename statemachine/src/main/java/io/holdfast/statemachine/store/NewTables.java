@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.LevelMetaData;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.Status;
+
+/**
+ * Merges small new tables of RocksDB with each other. Each checkpoint adds one. RocksDB would merge them into the next
+ * level, and rewrite all of it for few changes.
+ */
+final class NewTables {
+    /** Number of new tables from which RocksDB merges them into the next level. More would slow down reads. */
+    static final int MOST = 8;
+
+    /** Ratio of the next level to the new tables below which they are left to RocksDB. */
+    private static final int LEAST_RATIO = 3;
+
+    /** Bytes that one merge may read. The caller waits for it. */
+    private static final long MOST_BYTES = 8L << 20;
+
+    private NewTables() {}
+
+    /** Merges the newest tables, if RocksDB would merge all of them after the next one. */
+    static void merge(RocksDB db) throws RocksDBException {
+        if (Integer.parseInt(db.getProperty("rocksdb.num-files-at-level0")) != MOST - 1) {
+            return;
+        }
+        List<LevelMetaData> levels = db.getColumnFamilyMetaData().levels();
+        long next = levels.stream()
+                .skip(1)
+                .mapToLong(LevelMetaData::size)
+                .filter(bytes -> bytes > 0)
+                .findFirst()
+                .orElse(0);
+        // Only a merge into the next level frees the blobs of replaced rows.
+        long delayed = levels.get(0).size() + db.getLongProperty("rocksdb.live-blob-file-size");
+        List<String> files = newest(levels.get(0).files());
+        if (LEAST_RATIO * delayed > next || files.size() < 2) {
+            return;
+        }
+        try (CompactionOptions options = new CompactionOptions().setCompression(CompressionType.LZ4_COMPRESSION)) {
+            db.compactFiles(options, files, 0, -1, null);
+        } catch (RocksDBException e) {
+            Status.Code code = e.getStatus() == null ? null : e.getStatus().getCode();
+            if (code != Status.Code.Aborted && code != Status.Code.InvalidArgument) { // RocksDB has taken these tables
+                throw e;
+            }
+        }
+    }
+
+    /** Returns the newest two tables, and each further one that is no larger than the newer ones together. */
+    private static List<String> newest(List<SstFileMetaData> newestFirst) {
+        List<String> files = new ArrayList<>();
+        long bytes = 0;
+        for (SstFileMetaData table : newestFirst) {
+            if ((files.size() >= 2 && table.size() > bytes) || bytes + table.size() > MOST_BYTES) {
+                break;
+            }
+            files.add(table.fileName());
+            bytes += table.size();
+        }
+        return files;
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NewTablesTest {
+    private static final int ROWS = 20_000;
+    /** RocksDB itself merges smaller tables with each other. */
+    private static final int FEW_ROWS = 180;
+
+    private static final long LARGE_TABLE_BYTES = ROWS * 50;
+
+    @TempDir
+    private Path folder;
+
+    private final Random random = new Random(1);
+    private final MemoryStore model = new MemoryStore();
+    private int checkpoints;
+
+    @Test
+    void smallTables_areMergedWithEachOther_untilTheyAreAThirdOfTheNextLevel() throws IOException {
+        try (Store store = RocksStore.open(folder.resolve("store"))) {
+            Path large = fill(store);
+
+            for (int i = 0; i < 3 * NewTables.MOST; i++) {
+                changeAndCheckpoint(store, FEW_ROWS, 100);
+                assertThat(tables()).hasSizeLessThan(1 + NewTables.MOST).contains(large);
+            }
+            assertThat(StateDigest.of(store)).isEqualTo(StateDigest.of(model));
+
+            for (int i = 0; i < NewTables.MOST; i++) {
+                changeAndCheckpoint(store, ROWS / 2, 100);
+            }
+            await().until(() -> !Files.exists(large));
+            assertThat(StateDigest.of(store)).isEqualTo(StateDigest.of(model));
+        }
+    }
+
+    @Test
+    void tablesWithLargeValues_reachTheNextLevel() throws IOException {
+        try (Store store = RocksStore.open(folder.resolve("store"))) {
+            Path large = fill(store);
+
+            for (int i = 0; i < NewTables.MOST; i++) {
+                change(store, 4, 100_000);
+                changeAndCheckpoint(store, FEW_ROWS, 100);
+            }
+
+            await().until(() -> !Files.exists(large));
+        }
+    }
+
+    /** Returns the one table into which RocksDB has merged all rows. */
+    private Path fill(Store store) throws IOException {
+        for (int i = 0; i < NewTables.MOST; i++) {
+            changeAndCheckpoint(store, ROWS / 2, 100);
+        }
+        await().until(() -> tables().size() == 1);
+        Path table = tables().get(0);
+        assertThat(Files.size(table)).isGreaterThan(LARGE_TABLE_BYTES);
+        return table;
+    }
+
+    private void changeAndCheckpoint(Store store, int rows, int bytes) {
+        change(store, rows, bytes);
+        store.checkpoint(folder.resolve("checkpoint-" + checkpoints++));
+    }
+
+    private void change(Store store, int rows, int bytes) {
+        List<Store.Change> changes = new ArrayList<>();
+        for (int i = 0; i < rows; i++) {
+            byte[] value = new byte[bytes];
+            random.nextBytes(value);
+            changes.add(
+                    new Store.Change(Tables.WAITERS.key(1, random.nextInt(ROWS)).bytes(), i % 8 == 7 ? null : value));
+        }
+        store.write(changes);
+        model.write(changes);
+    }
+
+    private List<Path> tables() throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve("store"))) {
+            return files.filter(file -> file.toString().endsWith(".sst")).toList();
+        }
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.ObjectId;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Value;
+import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.Script;
+import io.holdfast.statemachine.core.ApplyListener;
+import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.dict.DictDsl;
+import io.holdfast.statemachine.log.LogEntry;
+import io.holdfast.statemachine.log.LogItem;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReadAheadTest {
+    private static final int KEYS = 1_500;
+
+    @TempDir
+    private Path folder;
+
+    private final Random random = new Random(1);
+    private int readAlone;
+    private int readTogether;
+    private long sequence;
+
+    @Test
+    void nodeThatReadsAhead_hasTheResultsAndTheWorkOfAnother() {
+        MemoryStore plain = new MemoryStore();
+        Store small = new BufferedStore(counted(RocksStore.open(folder)), new StoreMemory(1));
+        try (Kernel one = new Kernel(plain);
+                Kernel other = new Kernel(small)) {
+            LogItem.Builder open = LogItem.newBuilder();
+            open.getOpenBuilder().setTtlNanos(1);
+            long session =
+                    apply(one, other, entry().addItems(open)).opened().get(0).value();
+            List<ObjectId> dicts = new ArrayList<>();
+            for (var parameters : List.of(DictDsl.PARAMETERS, DictDsl.SORTED)) {
+                LogItem item = item(session, Script.opening("dict " + dicts.size(), parameters));
+                var reply = apply(one, other, entry().addItems(item))
+                        .completions()
+                        .get(0)
+                        .outcome()
+                        .getDone();
+                dicts.add(new ObjectId(reply.getOpened().getObject()));
+            }
+            for (int i = 0; i < 150; i++) {
+                LogEntry.Builder entry = entry().setWork(i % 20 == 0 ? 500 : 0);
+                for (int items = 0; items < 100; items++) {
+                    entry.addItems(item(session, command(dicts.get(random.nextInt(2)))));
+                }
+                apply(one, other, entry);
+            }
+
+            assertThat(readTogether).isGreaterThan(readAlone).isGreaterThan(1_000);
+            assertThat(StateDigest.of(small)).isEqualTo(StateDigest.of(plain));
+        }
+    }
+
+    @Test
+    void largeRows_areLeftOut() {
+        List<Key> keys =
+                IntStream.range(0, 100).mapToObj(i -> Tables.WAITERS.key(1, i)).toList();
+        try (Store store = RocksStore.open(folder.resolve("store"))) {
+            keys.forEach(key -> store.write(List.of(new Store.Change(key.bytes(), new byte[300_000]))));
+            assertThat(store.getSome(keys)).as("in the memtable").hasSizeBetween(1, 5);
+
+            store.checkpoint(folder.resolve("checkpoint"));
+            assertThat(store.getSome(keys)).as("in blob files").hasSizeBetween(1, 5);
+        }
+    }
+
+    private Command.Builder command(ObjectId dict) {
+        Value key = Value.newBuilder().setText("key " + random.nextInt(KEYS)).build();
+        Value number = Value.newBuilder().setInteger(random.nextInt(3)).build();
+        return switch (random.nextInt(20)) {
+            case 0 -> DictDsl.remove(dict, key);
+            case 1 -> DictDsl.putIfAbsent(dict, key, number);
+            case 2 -> DictDsl.replace(dict, key, number);
+            case 3 -> DictDsl.put(dict, number, key); // the sorted dict refuses it
+            case 4 -> DictDsl.put(dict, Value.getDefaultInstance(), number);
+            case 5 -> DictDsl.put(new ObjectId(-1), key, number);
+            case 6 -> random.nextInt(300) == 0 ? DictDsl.clear(dict) : DictDsl.remove(dict, key, number);
+            default -> DictDsl.put(dict, key, number);
+        };
+    }
+
+    private LogItem item(long session, Command.Builder command) {
+        LogItem.Builder item = LogItem.newBuilder();
+        item.getCommandBuilder().setSession(session).setCommand(command.setSequence(++sequence));
+        return item.build();
+    }
+
+    private static LogEntry.Builder entry() {
+        return LogEntry.newBuilder().setVersion(ClusterVersions.LATEST);
+    }
+
+    private static ApplyResult apply(Kernel one, Kernel other, LogEntry.Builder entry) {
+        long index = one.appliedIndex() + 1;
+        ApplyResult expected = one.apply(index, 1, entry.build(), ApplyListener.NONE);
+        ApplyResult actual = other.apply(index, 1, entry.build(), ApplyListener.NONE);
+        assertThat(actual.completions()).isEqualTo(expected.completions());
+        assertThat(actual.work()).isEqualTo(expected.work());
+        return expected;
+    }
+
+    private Store counted(Store store) {
+        Class<?>[] types = {Store.class};
+        return (Store) Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, arguments) -> {
+            Object result = method.invoke(store, arguments);
+            readAlone += method.getName().equals("get") && result != null ? 1 : 0;
+            readTogether += result instanceof Map<?, ?> found ? found.size() : 0;
+            return result;
+        });
+    }
+}
