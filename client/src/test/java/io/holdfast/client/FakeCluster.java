@@ -197,6 +197,18 @@ public final class FakeCluster implements AutoCloseable {
         });
     }
 
+    /** Ends the stream of each session with a refusal that allows another attempt. */
+    void refuseStreams() {
+        ServerFrame.Builder refusal = ServerFrame.newBuilder();
+        refusal.getRefusedBuilder().setDetail("refused by the test").setRetry(true);
+        locked(() -> {
+            for (Session session : sessions.values()) {
+                Objects.requireNonNull(session.out).onNext(refusal.build());
+                session.breakStream();
+            }
+        });
+    }
+
     public void expireSessions() {
         locked(() -> {
             for (Session session : List.copyOf(sessions.values())) {

@@ -283,6 +283,16 @@ final class LeaderSearch {
         seekAfter(0);
     }
 
+    /** Connects again to a leader that has ended the stream. Other nodes could use up the grace period. */
+    void returnToLeader(boolean lived) {
+        if (lived) {
+            backoff.reset();
+        }
+        candidates.hint(routes().toLeader());
+        leave("It ended the stream");
+        seekLater();
+    }
+
     /** Leaves a node that does not answer, and tries another one immediately. */
     void elsewhere(String why) {
         leaveSuspect(why);

@@ -318,6 +318,10 @@ public final class SessionKeeper implements AutoCloseable {
             firstOpened.completeExceptionally(new ClusterUnavailableException(
                     "The session was refused. Nothing was sent. At each address: " + attempts.text() + "."));
         }
+        if (refused.getRetry() && search.welcomed() != null) {
+            search.returnToLeader(now() - from.helloAt() > GOOD_CONNECTION_NANOS);
+            return;
+        }
         search.leave("It refused the stream");
         if (refused.getDetail().contains("limits.connections")) {
             search.closeFormer("The next connection needs its place");
