@@ -34,6 +34,10 @@ public final class TokenBucket {
         return hasToken;
     }
 
+    public synchronized void refill() {
+        tokens = capacity;
+    }
+
     /** Takes a token, even if the bucket then owes it. */
     public synchronized void take(long now) {
         if (!tryTake(now)) {

@@ -9,7 +9,6 @@ import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileMetaData;
-import org.rocksdb.Status;
 
 /**
  * Merges small new tables of RocksDB with each other. Each checkpoint adds one. RocksDB would merge them into the next
@@ -48,10 +47,7 @@ final class NewTables {
         try (CompactionOptions options = new CompactionOptions().setCompression(CompressionType.LZ4_COMPRESSION)) {
             db.compactFiles(options, files, 0, -1, null);
         } catch (RocksDBException e) {
-            Status.Code code = e.getStatus() == null ? null : e.getStatus().getCode();
-            if (code != Status.Code.Aborted && code != Status.Code.InvalidArgument) { // RocksDB has taken these tables
-                throw e;
-            }
+            // Either RocksDB merges these tables itself, or it reports a failure of the disk at the next write.
         }
     }
 

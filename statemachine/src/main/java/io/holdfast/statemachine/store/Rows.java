@@ -163,7 +163,7 @@ public final class Rows implements View {
         return result;
     }
 
-    /** Reads rows together that this entry is about to read. It counts no work, and mostly ignores the supplier. */
+    /** Reads rows for this entry with one call, if the previous entry has read many. This counts no work. */
     public void readAhead(Supplier<List<Key>> keys) {
         if (ahead.isUseful()) {
             ahead.read(uncounted(keys).stream()

@@ -12,6 +12,8 @@ import io.holdfast.server.audit.AuditLog;
 import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.OutcomeLookup;
 import io.holdfast.statemachine.core.ReadContext;
+import io.holdfast.statemachine.rows.SessionRow;
+import io.holdfast.statemachine.store.Tables;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +45,10 @@ public final class RemovalAudit {
         /** Returns the request that must follow the command in its batch. */
         public GatewayRequest.StateRead readAfter(SessionId session, long sequence) {
             Consumer<ReadContext> reader = context -> {
+                SessionRow row = context.view().get(Tables.SESSIONS, Tables.SESSIONS.key(session.value()));
+                if (row != null && row.getLastSequence() < sequence) {
+                    pending.remove(this); // the command was skipped
+                }
                 Result result = OutcomeLookup.find(context.view(), session, sequence);
                 ended(result == null ? null : result.getOutcome());
             };

@@ -45,6 +45,11 @@ public final class RequestRate {
                         .build();
     }
 
+    /** Allows a whole burst again. */
+    public void refill() {
+        allowed.refill();
+    }
+
     /** Returns whether the node may read another frame of the client. */
     public boolean mayRead(long now) {
         return read.hasToken(now);

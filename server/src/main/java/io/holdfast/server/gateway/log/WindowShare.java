@@ -26,7 +26,7 @@ public record WindowShare(Window window, long cost, int largeResult) {
 
         /**
          * Ends the stream, so that its client sends all commands without an outcome again. Returns false, and does
-         * nothing, for a client that cannot do that.
+         * nothing, for a client that cannot do that, or that closes its session.
          */
         boolean withdraw();
 

@@ -71,7 +71,7 @@ final class Overruns {
         }
     }
 
-    /** Checks the sessions after an entry, of which the {@link Batcher} knows already. */
+    /** Checks the sessions after an entry. It must follow {@link Batcher#entryApplied}. */
     void entryApplied(LeaderTerm term, long backlog) {
         if (backlog == 0) {
             sessions.clear();
@@ -88,7 +88,7 @@ final class Overruns {
     private void skip(SessionId session) {
         SessionStream latest = streams.of(session);
         if (latest != null) {
-            latest.window.withdraw(); // or its queries would miss the commands before them
+            latest.window.withdraw(); // a query must not overtake a skipped command
         }
         batcher.skipBacklog(session);
         metrics.limits().refused(LIMIT);

@@ -74,7 +74,7 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
      * Item of the entry.
      *
      * @param estimate its estimated units of work when it was added
-     * @param window that of its stream if it is a command; else null
+     * @param window the window of a command; null for other items
      */
     private record Item(LogItem content, long workKey, int estimate, WindowShare.@Nullable Window window) {
         SessionId session() {
@@ -199,7 +199,7 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
     public void onItem(LogItem item, long work) {
         Item next = unapplied.poll();
         if (next == null || (next.window() != null && next.window().isWithdrawn())) {
-            return; // a skipped command says nothing about its work
+            return; // skipped commands would lower the estimate
         }
         term.pace().estimates().learn(item, next.workKey(), work);
         if (next.window() != null && isApplied) {

@@ -120,6 +120,10 @@ final class RequestRouter implements RequestWindow.Target {
         if (stream.identity.mode() != SessionMode.STREAM) {
             return false;
         }
+        RequestRate rate = stream.rate();
+        if (rate != null) {
+            rate.refill(); // the commands have been counted already
+        }
         stream.refuse(
                 "The commands of this session would delay all others by more than " + Overruns.MOST_ENTRIES
                         + " log entries (" + Overruns.LIMIT + "). Connect again, and send all commands without an"

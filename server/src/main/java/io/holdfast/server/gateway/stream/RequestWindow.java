@@ -109,6 +109,7 @@ final class RequestWindow implements WindowShare.Window {
 
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
     private volatile boolean closed;
+    private volatile boolean closesSession;
     private volatile boolean withdrawn;
     private boolean revoked;
 
@@ -131,6 +132,7 @@ final class RequestWindow implements WindowShare.Window {
 
     /** Closes the session after the requests that wait. */
     void closeSession() {
+        closesSession = true;
         waiting.add(new Waiting(Request.getDefaultInstance(), 0, true));
         pump();
     }
@@ -280,7 +282,7 @@ final class RequestWindow implements WindowShare.Window {
 
     @Override
     public boolean withdraw() {
-        withdrawn = withdrawn || target.endForResend();
+        withdrawn = withdrawn || (!closesSession && target.endForResend());
         return withdrawn;
     }
 

@@ -13,8 +13,10 @@ import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionKey;
+import io.holdfast.protocol.v1.Welcome;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.fixture.Requests;
+import io.holdfast.server.gateway.admission.RequestRate;
 import io.holdfast.server.gateway.log.EntryPace;
 import io.holdfast.server.gateway.log.WorkEstimates;
 import io.holdfast.server.raft.LogBatch;
@@ -228,6 +230,34 @@ class BurstTest {
         assertThat(results.stream().filter(Result::hasAnswer)).singleElement().returns(0L, result ->
                 (long) result.getAnswer().getDict().getSize());
         assertThat(resumed.transport.completed).isFalse();
+    }
+
+    @Test
+    void sessionThatCloses_hasNoCommandSkipped() {
+        removeLargeValues(LARGE_VALUES, ClusterVersions.LATEST);
+        Client client = busy.get(0);
+        ClientFrame.Builder close = ClientFrame.newBuilder();
+        close.getCloseBuilder();
+        leader.callOf(client.stream).onNext(close.build());
+
+        applyUntil(() -> client.transport.completed);
+
+        assertThat(client.results()).hasSize((int) client.sequence);
+    }
+
+    @Test
+    void skippedCommands_doNotUseUpTheRateOfTheirSession() {
+        SessionStream stream = busy.get(0).stream;
+        long never = System.nanoTime() + TimeUnit.DAYS.toNanos(1);
+        RequestRate rate = new RequestRate(120, never);
+        stream.welcome(stream.session(), rate, Welcome.getDefaultInstance());
+        removeLargeValues(LARGE_VALUES, ClusterVersions.LATEST);
+
+        applyUntil(stream::isClosed);
+
+        for (int i = 0; i < LARGE_VALUES; i++) {
+            assertThat(rate.count(false, never)).isNull();
+        }
     }
 
     @Test
