@@ -227,8 +227,9 @@ class BurstTest {
                 .containsExactlyElementsOf(LongStream.rangeClosed(last - LARGE_VALUES + 1, last)
                         .boxed()
                         .toList());
-        assertThat(results.stream().filter(Result::hasAnswer)).singleElement().returns(0L, result ->
-                (long) result.getAnswer().getDict().getSize());
+        assertThat(results.stream().filter(Result::hasAnswer))
+                .singleElement()
+                .returns(0L, result -> result.getAnswer().getDict().getSize());
         assertThat(resumed.transport.completed).isFalse();
     }
 
