@@ -17,6 +17,7 @@ import io.holdfast.statemachine.store.Tables;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,15 @@ public final class RemovalAudit {
             this.detail = detail;
         }
 
-        /** Returns the request that must follow the command in its batch. */
-        public GatewayRequest.StateRead readAfter(SessionId session, long sequence) {
+        /**
+         * Returns the request that must follow the command in its batch.
+         *
+         * @param isWithdrawn whether the leader has asked the client to send its commands again
+         */
+        public GatewayRequest.StateRead readAfter(SessionId session, long sequence, BooleanSupplier isWithdrawn) {
             Consumer<ReadContext> reader = context -> {
                 SessionRow row = context.view().get(Tables.SESSIONS, Tables.SESSIONS.key(session.value()));
-                if (row != null && row.getLastSequence() < sequence) {
+                if (isWithdrawn.getAsBoolean() && row != null && row.getLastSequence() < sequence) {
                     pending.remove(this); // the command was skipped
                 }
                 Result result = OutcomeLookup.find(context.view(), session, sequence);

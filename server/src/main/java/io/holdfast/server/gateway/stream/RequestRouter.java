@@ -161,7 +161,7 @@ final class RequestRouter implements RequestWindow.Target {
             batcher.add(append);
         } else {
             batcher.addLazily(append); // so that the read rarely needs a batch of its own
-            batcher.add(removal.readAfter(session, command.getSequence()));
+            batcher.add(removal.readAfter(session, command.getSequence(), share.window()::isWithdrawn));
         }
     }
 

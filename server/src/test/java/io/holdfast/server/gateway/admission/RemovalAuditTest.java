@@ -38,7 +38,7 @@ class RemovalAuditTest {
             RemovalAudit removals = new RemovalAudit(log);
             for (long sequence = 4; sequence <= 5; sequence++) {
                 removals.begin(ANN, "Delete", "command " + sequence)
-                        .readAfter(new SessionId(1), sequence)
+                        .readAfter(new SessionId(1), sequence, () -> true)
                         .reader()
                         .accept(new ReadContext(rows, 0, 0));
             }
