@@ -16,6 +16,7 @@ import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.lifecycle.Causes;
+import io.holdfast.client.internal.lifecycle.RecordMethodCache;
 import io.holdfast.client.internal.lock.SeveralLocks;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
@@ -526,6 +527,7 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         staleReads.close();
         channels.close();
         callbacks.close();
+        RecordMethodCache.evict();
     }
 
     /**

@@ -33,8 +33,7 @@ public final class HeldLocks {
 
     /**
      * Key of a lock and an owner; {@code part} is the key within a lock table, or empty. It overrides {@code equals}
-     * and {@code hashCode}, because the JDK's implementation for records keeps a reference to the class that was
-     * compared last. This would keep the class loader of an application that was stopped.
+     * and {@code hashCode}, because generating them would delay the first lock of a process.
      */
     record Key(long lock, String part, long owner) {
         @Override

@@ -31,13 +31,16 @@ final class ApplicationContainer {
      */
     public static void main(String[] args) throws Exception {
         ExecutorService threads = Executors.newSingleThreadExecutor(); // its thread, and the thread's locals, stay
-        WeakReference<ClassLoader> stopped =
-                threads.submit(() -> run(args[0], args[1], args[2])).get(60, TimeUnit.SECONDS);
-        while (stopped.get() != null) { // the test ends this process after its timeout
-            System.gc();
-            Thread.sleep(20);
+        try {
+            WeakReference<ClassLoader> stopped =
+                    threads.submit(() -> run(args[0], args[1], args[2])).get(60, TimeUnit.SECONDS);
+            while (stopped.get() != null) { // the test ends this process after its timeout
+                System.gc();
+                Thread.sleep(20);
+            }
+        } finally {
+            threads.shutdownNow();
         }
-        System.exit(threads.isShutdown() ? 1 : 0);
     }
 
     private static WeakReference<ClassLoader> run(String application, String classPath, String argument)

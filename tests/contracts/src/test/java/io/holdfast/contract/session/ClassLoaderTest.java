@@ -10,6 +10,8 @@ import io.holdfast.client.semaphore.SharedSemaphore;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.contract.SharedCluster;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -41,9 +43,21 @@ class ClassLoaderTest {
             try (HoldfastClient client =
                     HoldfastClient.builder().addresses(addresses).connect()) {
                 useEachKind(client);
+                compareRecords();
                 return client.toString();
             }
         }
+    }
+
+    private record Part(String name) {}
+
+    private record Whole(Part part) {}
+
+    /** The client compares its own records only on some paths, such as a redirect. */
+    private static void compareRecords() {
+        Map<Whole, String> texts = new HashMap<>();
+        texts.computeIfAbsent(new Whole(new Part("part")), Whole::toString);
+        texts.remove(new Whole(new Part("part")));
     }
 
     private static void useEachKind(HoldfastClient client) throws InterruptedException {
@@ -94,7 +108,9 @@ class ClassLoaderTest {
                 .inheritIO()
                 .start();
         try {
-            assertThat(container.waitFor(100, TimeUnit.SECONDS)).isTrue();
+            assertThat(container.waitFor(100, TimeUnit.SECONDS))
+                    .as("the loader is collected")
+                    .isTrue();
             assertThat(container.exitValue()).isZero();
         } finally {
             container.destroyForcibly();
