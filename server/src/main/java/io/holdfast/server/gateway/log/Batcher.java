@@ -262,8 +262,10 @@ public final class Batcher implements AutoCloseable {
 
     /** Returns whether a further entry would be applied soon. On a slow network, entries in flight mostly travel. */
     private boolean hasBudget() {
+        EntryPace pace = leadership.pace();
         return spacingNanos > 0
-                || workInFlight < (long) maxInFlight * leadership.pace().units();
+                || (workInFlight < (long) maxInFlight * pace.units()
+                        && inFlight * pace.entryNanos() < maxInFlight * EntryPace.ENTRY_NANOS);
     }
 
     private boolean isFull() {

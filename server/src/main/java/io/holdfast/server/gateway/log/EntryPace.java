@@ -26,10 +26,15 @@ public final class EntryPace {
      */
     private static final long MEASURED_UNITS = LEAST_UNITS / 4;
 
+    /** Weight of the latest entry in the mean time of entries. */
+    private static final double TIME_WEIGHT = 0.25;
+
     private final LongSupplier nanoTime;
     private final WorkEstimates estimates = new WorkEstimates();
     private long begun;
     private long pausedAt;
+    private long pausedNanos;
+    private volatile long entryNanos;
     private double nanosPerUnit = (double) ENTRY_NANOS / MOST_UNITS;
     private volatile int units = MOST_UNITS;
 
@@ -46,6 +51,14 @@ public final class EntryPace {
         return units;
     }
 
+    /**
+     * Returns the mean time of recent entries, with their queries. It exceeds the target if the node is too slow even
+     * for the least budget, or for single items.
+     */
+    long entryNanos() {
+        return entryNanos;
+    }
+
     /** Returns the estimates of how many items fit into the budget. */
     public WorkEstimates estimates() {
         return estimates;
@@ -54,6 +67,7 @@ public final class EntryPace {
     /** Notes that the next entry is about to be applied. */
     public void begin() {
         begun = nanoTime.getAsLong();
+        pausedNanos = 0;
     }
 
     /** Stops to count time, until {@link #resume}: answering queries is not work of the entry. */
@@ -63,7 +77,7 @@ public final class EntryPace {
 
     /** Continues to count time. */
     public void resume() {
-        begun += nanoTime.getAsLong() - pausedAt;
+        pausedNanos += nanoTime.getAsLong() - pausedAt;
     }
 
     /**
@@ -72,10 +86,13 @@ public final class EntryPace {
      * @param work the units of work that it took
      */
     public void end(long work) {
+        long nanos = nanoTime.getAsLong() - begun;
+        long mean = entryNanos;
+        entryNanos = mean + (long) (TIME_WEIGHT * (double) (nanos - mean));
         if (work < MEASURED_UNITS) {
             return;
         }
-        double measured = (double) (nanoTime.getAsLong() - begun) / work;
+        double measured = (double) (nanos - pausedNanos) / work;
         // React to a slower machine with the first entry, and to a faster one slowly, because it may become slow again.
         double weight = measured > nanosPerUnit ? 0.5 : 0.1;
         nanosPerUnit += weight * (measured - nanosPerUnit);

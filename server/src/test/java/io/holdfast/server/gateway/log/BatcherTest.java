@@ -158,6 +158,28 @@ class BatcherTest {
     }
 
     @Test
+    void thirdEntryInFlight_waits_whileEntriesAreAppliedSlowly() throws InterruptedException {
+        leadership.pace().begin();
+        TimeUnit.NANOSECONDS.sleep(10 * EntryPace.ENTRY_NANOS);
+        leadership.pace().end(0);
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
+            wide.start(results.gateway.service()::newBatch);
+            IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
+            assertThat(nextBatch()).containsExactly(1);
+            assertThat(nextBatch()).containsExactly(2);
+            requireNoBatch();
+
+            for (int i = 0; i < 100; i++) {
+                leadership.pace().begin();
+                leadership.pace().end(0);
+            }
+            wide.flush();
+
+            assertThat(nextBatch()).containsExactly(3);
+        }
+    }
+
+    @Test
     void requests_duringAnEntry_formTheNextBatch_inOrder() throws InterruptedException {
         fillFlights();
         for (int i = 0; i < 8; i++) {

@@ -82,6 +82,9 @@ class EntryPaceTest {
         pace.end(20_000);
 
         assertThat(pace.units()).isEqualTo(20_000);
+        assertThat(pace.entryNanos())
+                .as("but it delays the next entry")
+                .isEqualTo(Duration.ofMillis(5_020 / 4).toNanos());
     }
 
     private void entry(long work, Duration time) {
