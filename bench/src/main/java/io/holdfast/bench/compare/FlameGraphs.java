@@ -27,8 +27,9 @@ final class FlameGraphs {
     static Map<String, Long> start(Deployment cluster) throws IOException, InterruptedException {
         Map<String, Long> processes = processes(cluster);
         for (long process : processes.values()) {
-            // Unlike perf events, this timer needs no privileges.
-            AsyncProfilerLoader.executeProfiler("start", "-e", "ctimer", "-i", "2ms", Long.toString(process));
+            // Unlike perf events, this timer needs no privileges. The feature names the method that the JIT compiles.
+            AsyncProfilerLoader.executeProfiler(
+                    "start", "-e", "ctimer", "-i", "2ms", "-F", "comptask", Long.toString(process));
         }
         return processes;
     }

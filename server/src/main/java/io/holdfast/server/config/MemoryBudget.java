@@ -22,6 +22,9 @@ public record MemoryBudget(long bytes, boolean isStated) {
     /** Part of a budget that cannot shrink: the JVM, its compiled code, and room for the largest requests. */
     private static final long FIXED_BYTES = 384 * MIB;
 
+    /** Room of the default budget for {@link EncodedRows}: about 250,000 small entries of dicts. */
+    private static final long DEFAULT_ENCODED_BYTES = 32 * MIB;
+
     /** Declares that the heap belongs to one node. Otherwise, as in tests, its size says nothing about the budget. */
     public static void claimHeap() {
         long step = 32 * MIB; // some collectors report the heap without a survivor space
@@ -45,7 +48,8 @@ public record MemoryBudget(long bytes, boolean isStated) {
     public StoreMemory store() {
         // A large heap alone does not show that there is memory beside it.
         long spare = isStated ? Math.max(0, bytes - DEFAULT.bytes) : 0;
-        return new StoreMemory(percent(), Math.min(spare / 4, EncodedRows.MAX_BYTES));
+        long encoded = (bytes >= DEFAULT.bytes ? DEFAULT_ENCODED_BYTES : 0) + spare / 4;
+        return new StoreMemory(percent(), Math.min(encoded, EncodedRows.MAX_BYTES));
     }
 
     /** Returns the heap for entries of the Raft log, including the open segment of 16 MiB. */

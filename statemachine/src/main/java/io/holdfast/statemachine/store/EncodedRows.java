@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
+import io.holdfast.statemachine.store.Table.Buffering;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ public final class EncodedRows {
     private final List<RowRing> shards = new ArrayList<>();
     private final int count;
     private final int shardBytes;
+
+    /** Tables of which rows were read from the store, by their numbers. */
+    private final boolean[] isRead = new boolean[256];
+
     private boolean mayGrow = true;
     private long reads;
 
@@ -41,12 +46,13 @@ public final class EncodedRows {
 
     /** Returns the bytes of a row; null if the cache does not have it. */
     byte @Nullable [] get(Key key) {
-        RowRing shard = shardOf(key);
+        RowRing shard = isRead[key.table()] ? shardOf(key) : null;
         return shard == null ? null : shard.get(key);
     }
 
     /** Adds a row that {@link #get} has not found, and that was read from the store. */
     void add(Key key, byte[] value) {
+        isRead[key.table()] = true;
         if (shards.size() < count && mayGrow && ++reads % READS_PER_SHARD == 0) {
             try {
                 shards.add(new RowRing(shardBytes));
@@ -61,11 +67,15 @@ public final class EncodedRows {
         }
     }
 
-    /** Applies a change of the store, if the cache has its row. */
+    /** Applies a change of the store. A row that the cache lacks is added if rows of its table are read again. */
     void update(Store.Change change) {
         RowRing shard = shardOf(change.key);
-        if (shard != null) {
-            shard.update(change);
+        if (shard == null || !isRead[change.key.table()] || shard.update(change) || !change.is(Buffering.CACHED)) {
+            return;
+        }
+        byte[] value = change.value();
+        if (value != null) {
+            shard.add(change.key, value);
         }
     }
 

@@ -54,7 +54,7 @@ final class RowRing {
         return value;
     }
 
-    /** Adds a row that {@link #get} has not found, and that was read from the store. */
+    /** Adds a row of the store that the cache does not have. */
     void add(Key key, byte[] value) {
         int bytes = room(key, value.length);
         if (bytes > MAX_ROW_BYTES) {
@@ -74,22 +74,23 @@ final class RowRing {
         end += bytes;
     }
 
-    /** Applies a change of the store, if the cache has its row. */
-    void update(Store.Change change) {
+    /** Applies a change of the store, and returns whether the cache had its row. Otherwise nothing changes. */
+    boolean update(Store.Change change) {
         int slot = find(change.key);
         if (slot < 0) {
-            return;
+            return false;
         }
         int at = offset(position(slot));
         byte[] value = change.value();
         if (value != null && room(change.key, value.length) <= room(change.key, memory.getShort(at + Short.BYTES))) {
             setValue(at, change.key, value);
-            return;
+            return true;
         }
         memory.putLong(slot, 0);
         if (value != null) {
             add(change.key, value);
         }
+        return true;
     }
 
     /** Returns the bytes of a row in the ring. The padding lets most rows stay in place when a number in them grows. */

@@ -25,7 +25,7 @@ public interface Store extends StoreReader {
         /** The message; null if the row is removed, or given as bytes. */
         final @Nullable MessageLite row;
 
-        /** Table of the message; null if there is no message. */
+        /** Table of the message, also after {@link #serialized}; otherwise null. */
         private final @Nullable Table<?> table;
 
         private final byte @Nullable [] value;
@@ -68,7 +68,7 @@ public interface Store extends StoreReader {
             return isNew;
         }
 
-        /** Returns whether this is a message for a table with that buffering. */
+        /** Returns whether this is or was a message for a table with that buffering. */
         boolean is(Buffering buffering) {
             return table != null && table.buffering == buffering;
         }
@@ -95,6 +95,11 @@ public interface Store extends StoreReader {
             Change net = new Change(key, table, row, value, earlier.isNew);
             net.user = user;
             return net;
+        }
+
+        /** Returns this change with the bytes of its row, so that {@link #value} does not serialize it again. */
+        Change serialized() {
+            return row == null ? this : new Change(key, table, null, value(), isNew);
         }
 
         /** Returns this change in the form in which a buffer may keep it. */

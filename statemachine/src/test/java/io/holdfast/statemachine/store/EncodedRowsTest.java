@@ -4,6 +4,8 @@ package io.holdfast.statemachine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -30,11 +32,34 @@ class EncodedRowsTest {
                 }
                 byte[] value = new byte[random.nextInt(step % 20 == 0 ? 1_200 : 40)];
                 random.nextBytes(value);
-                List<Store.Change> change = List.of(new Store.Change(key, step % 7 == 0 ? null : value));
+                List<Store.Change> change = List.of(
+                        step % 3 == 0
+                                ? row(Key.ofBytes(key), value)
+                                : new Store.Change(key, step % 7 == 0 ? null : value));
                 model.write(change);
                 store.write(change);
             }
         }
+    }
+
+    private static Store.Change row(Key key, byte[] value) {
+        return new Store.Change(key, Tables.SESSIONS, BytesValue.of(ByteString.copyFrom(value)), null, false);
+    }
+
+    @Test
+    void writtenRow_entersTheCache_onlyIfItsTableIsRead() {
+        EncodedRows cache = new EncodedRows(4 << 20);
+        IntStream.range(0, 1_000).forEach(i -> cache.add(Key.of((byte) 1, i), new byte[1]));
+        Store store = new BufferedStore(new MemoryStore(), StoreMemory.DEFAULT, cache);
+        Store.Change ofRead = row(Key.of((byte) 1, 7), new byte[] {1});
+        Store.Change ofOther = row(Key.of((byte) 2, 7), new byte[] {2});
+
+        store.write(List.of(ofRead, ofOther));
+        store.snapshot().close();
+        cache.add(Key.of((byte) 2, 8), new byte[1]);
+
+        assertThat(cache.get(ofRead.key)).isEqualTo(ofRead.value());
+        assertThat(cache.get(ofOther.key)).isNull();
     }
 
     @Test
