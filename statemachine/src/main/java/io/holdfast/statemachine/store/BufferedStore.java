@@ -107,6 +107,11 @@ public final class BufferedStore implements Store {
     }
 
     @Override
+    public synchronized long uncachedReads() {
+        return encoded.reads();
+    }
+
+    @Override
     public @Nullable MessageLite decoded(Key key) {
         Change change = buffered(key);
         return change == null ? null : change.row;

@@ -53,7 +53,7 @@ public final class EncodedRows {
     /** Adds a row that {@link #get} has not found, and that was read from the store. */
     void add(Key key, byte[] value) {
         isRead[key.table()] = true;
-        if (shards.size() < count && mayGrow && ++reads % READS_PER_SHARD == 0) {
+        if (++reads % READS_PER_SHARD == 0 && shards.size() < count && mayGrow) {
             try {
                 shards.add(new RowRing(shardBytes));
             } catch (OutOfMemoryError e) { // the direct memory is at its limit
@@ -65,6 +65,11 @@ public final class EncodedRows {
         if (shard != null) {
             shard.add(key, value);
         }
+    }
+
+    /** Returns the number of calls of {@link #add}. */
+    long reads() {
+        return reads;
     }
 
     /** Applies a change of the store. A row that the cache lacks is added if rows of its table are read again. */

@@ -13,16 +13,20 @@ final class ReadAhead {
     /** Number of rows from which one call is worth collecting their keys. */
     static final int LEAST_ROWS = 8;
 
+    /** Collecting the keys costs about as much as it saves if one of this many rows is in no cache. */
+    private static final int ROWS_PER_MISS = 4;
+
     private final StoreReader store;
     private Map<Key, byte[]> ahead = Map.of();
     private int found;
+    private long uncachedBefore;
     private boolean isUseful;
 
     ReadAhead(StoreReader store) {
         this.store = store;
     }
 
-    /** Returns whether the previous entry has read many rows from the store, so that the next one probably does. */
+    /** Returns whether the previous entry has read many rows from RocksDB, so that the next one probably does. */
     boolean isUseful() {
         return isUseful;
     }
@@ -45,7 +49,9 @@ final class ReadAhead {
     /** Forgets the rows. It must be called before the store changes. */
     void endEntry() {
         ahead = Map.of();
-        isUseful = found >= LEAST_ROWS;
+        long uncached = store.uncachedReads();
+        isUseful = uncached - uncachedBefore >= Math.max(LEAST_ROWS, found / ROWS_PER_MISS);
+        uncachedBefore = uncached;
         found = 0;
     }
 }

@@ -16,6 +16,11 @@ public interface StoreReader extends AutoCloseable {
         return Map.of();
     }
 
+    /** Returns how many rows {@link #get} and {@link #getSome} have found so far that were in no buffer or cache. */
+    default long uncachedReads() {
+        return 0;
+    }
+
     /** Returns a row that the store has as a message; null if the caller needs {@link #get}. */
     default @Nullable MessageLite decoded(Key key) {
         return null;

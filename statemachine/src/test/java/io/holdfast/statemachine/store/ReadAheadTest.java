@@ -69,6 +69,26 @@ class ReadAheadTest {
     }
 
     @Test
+    void rowsFromTheCache_causeNoReadAhead() {
+        Store below = new MemoryStore();
+        List<Key> keys =
+                IntStream.range(0, 2_000).mapToObj(i -> Key.of((byte) 1, i)).toList();
+        below.write(keys.stream()
+                .map(key -> new Store.Change(key.bytes(), new byte[1]))
+                .toList());
+        ReadAhead ahead = new ReadAhead(new BufferedStore(below, new StoreMemory(100, 4 << 20)));
+
+        List<Boolean> isUseful = new ArrayList<>();
+        for (int entry = 0; entry < 3; entry++) {
+            keys.subList(0, entry == 0 ? 2_000 : 1_000).forEach(ahead::get);
+            ahead.endEntry();
+            isUseful.add(ahead.isUseful());
+        }
+
+        assertThat(isUseful).as("the cache begins after 512 reads").containsExactly(true, true, false);
+    }
+
+    @Test
     void largeRows_areLeftOut() {
         List<Key> keys =
                 IntStream.range(0, 100).mapToObj(i -> Tables.WAITERS.key(1, i)).toList();
