@@ -265,7 +265,7 @@ public final class Batcher implements AutoCloseable {
         EntryPace pace = leadership.pace();
         return spacingNanos > 0
                 || (workInFlight < (long) maxInFlight * pace.units()
-                        && inFlight * pace.entryNanos() < maxInFlight * EntryPace.ENTRY_NANOS);
+                        && inFlight * pace.busyNanos() < maxInFlight * EntryPace.ENTRY_NANOS);
     }
 
     private boolean isFull() {

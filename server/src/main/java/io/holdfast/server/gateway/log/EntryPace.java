@@ -26,7 +26,7 @@ public final class EntryPace {
      */
     private static final long MEASURED_UNITS = LEAST_UNITS / 4;
 
-    /** Weight of the latest entry in the mean time of entries. */
+    /** Weight of the latest entry in {@link #busyNanos}. */
     private static final double TIME_WEIGHT = 0.25;
 
     private final LongSupplier nanoTime;
@@ -34,13 +34,15 @@ public final class EntryPace {
     private long begun;
     private long pausedAt;
     private long pausedNanos;
-    private volatile long entryNanos;
+    private long ended;
+    private volatile long busyNanos;
     private double nanosPerUnit = (double) ENTRY_NANOS / MOST_UNITS;
     private volatile int units = MOST_UNITS;
 
     /** @param nanoTime the clock, as {@link System#nanoTime} */
     public EntryPace(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.ended = nanoTime.getAsLong();
     }
 
     /**
@@ -52,11 +54,11 @@ public final class EntryPace {
     }
 
     /**
-     * Returns the mean time of recent entries, with their queries. It exceeds the target if the node is too slow even
-     * for the least budget, or for single items.
+     * Returns the mean time of recent entries, with their queries, less the idle time before each. It exceeds the
+     * target if applying is the slowest stage, and too slow even for the least budget.
      */
-    long entryNanos() {
-        return entryNanos;
+    long busyNanos() {
+        return busyNanos;
     }
 
     /** Returns the estimates of how many items fit into the budget. */
@@ -86,9 +88,11 @@ public final class EntryPace {
      * @param work the units of work that it took
      */
     public void end(long work) {
-        long nanos = nanoTime.getAsLong() - begun;
-        long mean = entryNanos;
-        entryNanos = mean + (long) (TIME_WEIGHT * (double) (nanos - mean));
+        long idle = begun - ended;
+        ended = nanoTime.getAsLong();
+        long nanos = ended - begun;
+        long mean = busyNanos;
+        busyNanos = mean + (long) (TIME_WEIGHT * (double) (Math.max(0, nanos - idle) - mean));
         if (work < MEASURED_UNITS) {
             return;
         }

@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class BatcherTest {
     private static final int IN_FLIGHT = 2;
@@ -158,10 +159,13 @@ class BatcherTest {
     }
 
     @Test
+    @Timeout(60)
     void thirdEntryInFlight_waits_whileEntriesAreAppliedSlowly() throws InterruptedException {
-        leadership.pace().begin();
-        TimeUnit.NANOSECONDS.sleep(10 * EntryPace.ENTRY_NANOS);
-        leadership.pace().end(0);
+        while (leadership.pace().busyNanos() < 2 * EntryPace.ENTRY_NANOS) {
+            leadership.pace().begin();
+            TimeUnit.NANOSECONDS.sleep(5 * EntryPace.ENTRY_NANOS);
+            leadership.pace().end(0);
+        }
         try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
             wide.start(results.gateway.service()::newBatch);
             IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
