@@ -74,18 +74,22 @@ public final class BufferedStore implements Store {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        Key wanted = Key.ofBytes(key);
+        return find(Key.ofBytes(key));
+    }
+
+    @Override
+    public byte @Nullable [] find(Key key) {
         synchronized (this) {
-            Change change = buffered(wanted);
-            byte[] known = change != null ? change.value() : encoded.get(wanted);
+            Change change = buffered(key);
+            byte[] known = change != null ? change.value() : encoded.get(key);
             if (change != null || known != null) {
                 return known;
             }
         }
-        byte[] value = store.get(key); // another thread may flush meanwhile, but the buffer lacks this key
+        byte[] value = store.get(key.bytes()); // another thread may flush meanwhile, but the buffer lacks this key
         if (value != null) {
             synchronized (this) {
-                encoded.add(wanted, value);
+                encoded.add(key, value);
             }
         }
         return value;

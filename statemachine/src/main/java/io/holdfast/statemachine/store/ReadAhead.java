@@ -41,7 +41,7 @@ final class ReadAhead {
     /** Returns the same as {@link StoreReader#get}. */
     byte @Nullable [] get(Key key) {
         byte[] row = ahead.isEmpty() ? null : ahead.get(key);
-        row = row != null ? row : store.get(key.bytes());
+        row = row != null ? row : store.find(key);
         found += row == null ? 0 : 1;
         return row;
     }

@@ -11,6 +11,11 @@ public interface StoreReader extends AutoCloseable {
     /** Returns the value of a key; null if there is none. */
     byte @Nullable [] get(byte[] key);
 
+    /** Returns the same as {@link #get}. A store that searches by keys need not build this one again. */
+    default byte @Nullable [] find(Key key) {
+        return get(key.bytes());
+    }
+
     /** Returns the values of those keys that are cheaper to read together. A key that is left out may exist. */
     default Map<Key, byte[]> getSome(List<Key> keys) {
         return Map.of();
