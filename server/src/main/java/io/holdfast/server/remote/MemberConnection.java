@@ -34,6 +34,7 @@ public final class MemberConnection implements AutoCloseable {
     private static final Duration READ_PATIENCE = Duration.ofSeconds(5);
 
     private final Endpoint address;
+    private final Endpoint entry;
     private final ReconnectingChannel channel;
     private final Optional<TlsContext> tls;
     private volatile String name;
@@ -42,17 +43,29 @@ public final class MemberConnection implements AutoCloseable {
      * Creates a connection, which the first call opens.
      *
      * @param name the name of the node; empty if it is not known yet
+     * @param entry the address of a relay, or else that of the node
      * @param channels returns a new channel to the node
      */
-    MemberConnection(String name, Endpoint address, Optional<TlsContext> tls, Supplier<ManagedChannel> channels) {
+    MemberConnection(
+            String name,
+            Endpoint address,
+            Endpoint entry,
+            Optional<TlsContext> tls,
+            Supplier<ManagedChannel> channels) {
         this.name = name;
         this.tls = tls;
         this.address = address;
+        this.entry = entry;
         this.channel = new ReconnectingChannel(channels);
     }
 
     public Endpoint address() {
         return address;
+    }
+
+    /** Returns the address to which the TCP connections are opened. */
+    Endpoint entry() {
+        return entry;
     }
 
     /** Returns the name of the node; its address while the name is not known. */
@@ -122,7 +135,7 @@ public final class MemberConnection implements AutoCloseable {
         String detail = status.getDescription();
         return switch (status.getCode()) {
             case UNAVAILABLE -> unreachable(status);
-            case DEADLINE_EXCEEDED -> "did not respond in time";
+            case DEADLINE_EXCEEDED -> "did not respond in time" + relayText();
             case UNIMPLEMENTED ->
                 "does not support this call; it has an earlier release, or this is not the client port of a node";
             case INTERNAL ->
@@ -133,7 +146,11 @@ public final class MemberConnection implements AutoCloseable {
         };
     }
 
-    private static String unreachable(Status status) {
+    private String relayText() {
+        return entry.equals(address) ? "" : " through the relay " + entry;
+    }
+
+    private String unreachable(Status status) {
         Throwable cause = status.getCause();
         while (cause != null && cause.getCause() instanceof IOException deeper) {
             cause = deeper;
@@ -142,8 +159,11 @@ public final class MemberConnection implements AutoCloseable {
             return "its host name cannot be resolved (" + cause.getMessage() + "); correct the name, or check the"
                     + " name service";
         }
-        return "does not respond (" + (cause == null ? status.getDescription() : cause.getMessage())
-                + "); is it running" + (cause == null ? ", and does it need TLS (--ca)?" : "?");
+        String fact = "does not respond" + relayText() + " ("
+                + (cause == null ? status.getDescription() : cause.getMessage()) + "); ";
+        return entry.equals(address)
+                ? fact + "is it running" + (cause == null ? ", and does it need TLS (--ca)?" : "?")
+                : fact + "are both running?";
     }
 
     @Override

@@ -34,14 +34,14 @@ final class MemberRoute implements AutoCloseable {
     /** The connection before this one. It stays open, because a caller may still use it. */
     private Optional<MemberConnection> former = Optional.empty();
 
-    /**
-     * A connection to a node.
-     *
-     * @param entry the address to which it opens its TCP connections
-     */
-    record Way(MemberConnection connection, Endpoint entry) {
+    /** A connection to a node. */
+    record Way(MemberConnection connection) {
+        Endpoint entry() {
+            return connection.entry();
+        }
+
         boolean isRelayed() {
-            return !entry.equals(connection.address());
+            return !entry().equals(connection.address());
         }
     }
 
@@ -50,7 +50,7 @@ final class MemberRoute implements AutoCloseable {
             String name, Endpoint address, Function<Endpoint, NettyChannelBuilder> channels, Optional<TlsContext> tls) {
         this.channels = channels;
         this.tls = tls;
-        this.way = new Way(connect(name, address, channel -> channel), address);
+        this.way = connect(name, address, address, channel -> channel);
         this.advertised = name.isEmpty() ? Optional.empty() : Optional.of(address);
     }
 
@@ -89,7 +89,7 @@ final class MemberRoute implements AutoCloseable {
     Way again() {
         Endpoint address = connection().address();
         String name = isIdentified() ? connection().name() : "";
-        return new Way(connect(name, address, channel -> channel.defaultServiceConfig(ANY_ADDRESS)), address);
+        return connect(name, address, address, channel -> channel.defaultServiceConfig(ANY_ADDRESS));
     }
 
     /** Returns a new connection that the node at an address relays. The node of this route must be identified. */
@@ -102,12 +102,16 @@ final class MemberRoute implements AutoCloseable {
                     .setProxyAddress(new InetSocketAddress(sameVersion(all), relay.port()))
                     .build();
         };
-        return new Way(connect(connection().name(), address, channel -> channel.proxyDetector(proxy)), relay);
+        return connect(connection().name(), address, relay, channel -> channel.proxyDetector(proxy));
     }
 
-    private MemberConnection connect(String name, Endpoint address, UnaryOperator<NettyChannelBuilder> options) {
-        return new MemberConnection(
-                name, address, tls, () -> options.apply(channels.apply(address)).build());
+    private Way connect(String name, Endpoint address, Endpoint entry, UnaryOperator<NettyChannelBuilder> options) {
+        return new Way(new MemberConnection(
+                name,
+                address,
+                entry,
+                tls,
+                () -> options.apply(channels.apply(address)).build()));
     }
 
     /** Returns any address of the same IP version as the first one. */
