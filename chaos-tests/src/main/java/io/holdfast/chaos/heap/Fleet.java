@@ -86,9 +86,11 @@ final class Fleet {
     }
 
     private void awaitSessions() {
-        for (ClientProcess process : all) {
-            Await.answer(START_PATIENCE, () -> ready(process), () -> process.name() + " has no sessions");
-        }
+        all.forEach(this::awaitSessions);
+    }
+
+    private void awaitSessions(ClientProcess process) {
+        Await.answer(START_PATIENCE, () -> ready(process), () -> process.name() + " has no sessions");
     }
 
     private void start(Manner manner, int clients) {
@@ -104,7 +106,7 @@ final class Fleet {
         running.add(new Member(process, manner, clients));
     }
 
-    /** Injects a fault that the seed selects into a client process; takes up to 15 s. */
+    /** Injects a fault that the seed selects into a client process. It may first wait for that process. */
     void fault() {
         switch (random.nextInt(5)) {
             case 0, 1 -> kill(Manner.HOARDING);
@@ -130,6 +132,7 @@ final class Fleet {
     /** Stops a process for longer than its sessions live, and continues it. */
     void freeze(Manner manner) {
         Member victim = any(manner);
+        awaitSessions(victim.process()); // it may have just replaced a killed one, and would have nothing to lose
         int before = victim.process().events().size();
         inject("pause-client", victim, process -> {
             process.stop();
