@@ -2,10 +2,13 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import io.holdfast.protocol.Limits;
 import io.holdfast.statemachine.store.Table.Buffering;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,9 @@ public final class BufferedStore implements Store {
     /** Number of the latest items under one number that stay. A scan of their table waits until they are written. */
     public static final int KEPT_ITEMS = 1_024;
 
+    /** Number of older items that leave with each write. Writing a whole bulk put would double the time of its entry. */
+    static final int EVICTED_PER_WRITE = 2_048;
+
     private static final int ITEM_OVERHEAD_BYTES = 100;
 
     private final Store store;
@@ -38,6 +44,9 @@ public final class BufferedStore implements Store {
 
     /** Small items, the oldest first, which may still be removed. The buffer has no such key. */
     private final Map<Key, Change> items = new LinkedHashMap<>();
+
+    /** Keys of items behind the latest ones, the oldest first; at most those of a bulk put. Some may have left. */
+    private final Deque<Key> older = new ArrayDeque<>();
 
     /** Tables that have had items, by their numbers. */
     private final boolean[] hasItems = new boolean[256];
@@ -167,6 +176,10 @@ public final class BufferedStore implements Store {
                 add(change);
             }
         }
+        int leaving = Math.max(EVICTED_PER_WRITE, older.size() - Limits.BULK_VALUES);
+        for (; leaving > 0 && !older.isEmpty(); leaving--) {
+            evict(older.remove());
+        }
         limitItems(memory.itemBytes());
         if (buffer.size() >= memory.bufferRows() || bytes >= memory.bufferBytes()) {
             flush();
@@ -177,8 +190,11 @@ public final class BufferedStore implements Store {
         if (change.isNew() && change.row != null && !buffer.containsKey(change.key)) {
             items.put(change.key, change);
             itemBytes += ITEM_OVERHEAD_BYTES + change.weight();
-            long oldest = Math.max(0, change.key.number(1) - KEPT_ITEMS);
-            evict(Key.of((byte) change.key.table(), change.key.number(0), oldest));
+            long order = Math.max(0, change.key.number(1) - KEPT_ITEMS);
+            Key behind = Key.of((byte) change.key.table(), change.key.number(0), order);
+            if (items.containsKey(behind)) {
+                older.add(behind);
+            }
             return;
         }
         Change before = items.remove(change.key);

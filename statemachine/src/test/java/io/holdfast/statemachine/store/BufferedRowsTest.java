@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.ClusterVersions;
+import io.holdfast.protocol.Limits;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.queue.QueueTables;
@@ -188,7 +189,21 @@ class BufferedRowsTest {
             put(ITEMS, ITEMS.key(1, i), item(1));
         }
         rows.commit();
+        assertThat(StateDigest.of(below).rows()).as("left to the next entries").isZero();
+        rows.commit();
         assertThat(StateDigest.of(below).rows()).isEqualTo(StoreMemory.DEFAULT.bufferRows());
+        assertThat(StateDigest.of(buffer.snapshot())).isEqualTo(StateDigest.of(model));
+    }
+
+    @Test
+    void bulkPuts_leaveAtMostOneOfThemToLaterEntries() {
+        for (int i = 1; i <= 3 * Limits.BULK_VALUES; i++) {
+            put(ITEMS, ITEMS.key(1, i), item(1));
+            if (i % Limits.BULK_VALUES == 0) {
+                rows.commit();
+            }
+        }
+        assertThat(StateDigest.of(below).rows()).isEqualTo(2 * Limits.BULK_VALUES - BufferedStore.KEPT_ITEMS);
         assertThat(StateDigest.of(buffer.snapshot())).isEqualTo(StateDigest.of(model));
     }
 
