@@ -27,7 +27,7 @@ public final class BufferedStore implements Store {
     /** Number of the latest items under one number that stay. A scan of their table waits until they are written. */
     public static final int KEPT_ITEMS = 1_024;
 
-    /** Number of older items that leave with each write. Writing a whole bulk put would double the time of its entry. */
+    /** Number of older items that leave with each write. A whole bulk put would prolong its entry. */
     static final int EVICTED_PER_WRITE = 2_048;
 
     private static final int ITEM_OVERHEAD_BYTES = 100;
