@@ -52,11 +52,18 @@ final class BatchRoom {
     static int cost(WorkEstimates estimates, GatewayRequest request) {
         if (request instanceof GatewayRequest.Append append) {
             int units = estimates.of(append.item(), append.workKey());
-            // The node ends the sessions of many clients, so it must not be limited to the share of one.
-            return append.item().hasExpire() ? Math.min(units, FairQueue.QUANTUM) : units;
+            return append.item().hasExpire() ? costOfExpiry(units) : units;
         }
         int reading = request.isSlow() || request.isLast() ? SCARCE_COST : READ_COST;
         return reading + (int) (request.answerBytes() / ANSWER_BYTES_PER_UNIT);
+    }
+
+    /**
+     * Returns the cost of an expiry. The node ends the sessions of many clients, so it must not be limited to the share
+     * of one. But a large expiry may fill its batch, so it exceeds a turn.
+     */
+    private static int costOfExpiry(int units) {
+        return units > SCARCE_COST ? FairQueue.QUANTUM + 1 : Math.min(units, FairQueue.QUANTUM);
     }
 
     /** Adds a request, or returns false if there is no room for it. The first request always has room. */

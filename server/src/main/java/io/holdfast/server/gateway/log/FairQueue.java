@@ -16,8 +16,11 @@ import java.util.function.ToIntFunction;
  * <p>A lane exists while it has requests. It is <em>quiet</em> until it has used {@link #QUANTUM} units, and
  * <em>busy</em> from then on. Quiet lanes are served in the order of their arrival. Busy lanes take turns, and get one
  * quantum for each turn (deficit round robin). The first half of a batch is for quiet lanes and the second for busy
- * ones; either may use room that the other does not need. If the busy lanes got nothing, the next batch begins with
- * them. Within each half the users take turns, however many sessions they have.
+ * ones; either may use room that the other does not need. Within each half the users take turns, however many sessions
+ * they have.
+ *
+ * <p>One request of a busy lane can have the units of many batches. So the quiet lanes get more than their half until
+ * they have had as many units. Otherwise the next batch begins with the busy lanes if they got nothing.
  *
  * <p>This class is not thread-safe.
  *
@@ -33,11 +36,17 @@ public final class FairQueue<T> {
     /** Number of requests that the longer lanes have room for, in equal shares: four full batches. */
     static final int SHARED_ROOM = 4_096;
 
+    /** Upper bound on the units that quiet lanes may catch up while busy ones wait. */
+    static final int MOST_OWED = EntryPace.MOST_UNITS;
+
     private final ToIntFunction<T> costOf;
     private final ToIntFunction<T> bytesOf;
     private final Map<Object, Lane<T>> lanes = new HashMap<>();
     private final UserTurns<Lane<T>> quiet = new UserTurns<>();
     private final UserTurns<Lane<T>> busy = new UserTurns<>();
+
+    /** Units that the busy lanes have recently got more than the quiet ones. */
+    private long owed;
 
     private boolean isBusyFirst;
     private int longLanes;
@@ -98,9 +107,10 @@ public final class FairQueue<T> {
         UserTurns<Lane<T>> first = isBusyFirst ? busy : quiet;
         UserTurns<Lane<T>> second = isBusyFirst ? quiet : busy;
         boolean isBusyServed = false;
+        long ofFirst = units / 2 + (isBusyFirst ? 0 : owed);
         long used = 0;
         while (size > 0) {
-            UserTurns<Lane<T>> turn = second.isEmpty() || (used <= units / 2 && !first.isEmpty()) ? first : second;
+            UserTurns<Lane<T>> turn = second.isEmpty() || (used <= ofFirst && !first.isEmpty()) ? first : second;
             Lane<T> lane = turn.element();
             T request = lane.requests.element();
             int cost = costOf.applyAsInt(request);
@@ -110,13 +120,15 @@ public final class FairQueue<T> {
             } else if (batch.test(request)) {
                 lane.credit -= cost;
                 used += cost;
+                owed += turn == busy ? cost : -cost;
                 isBusyServed |= turn == busy;
                 removeFirst(turn);
             } else {
                 break;
             }
         }
-        isBusyFirst = !isBusyServed && !busy.isEmpty();
+        owed = Math.max(0, Math.min(MOST_OWED, owed));
+        isBusyFirst = !isBusyServed && !busy.isEmpty() && (owed == 0 || quiet.isEmpty());
     }
 
     private void removeFirst(UserTurns<Lane<T>> turn) {
@@ -163,6 +175,7 @@ public final class FairQueue<T> {
         lanes.clear();
         quiet.clear();
         busy.clear();
+        owed = 0;
         isBusyFirst = false;
         longLanes = 0;
         size = 0;

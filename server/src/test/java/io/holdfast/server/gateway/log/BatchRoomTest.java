@@ -114,7 +114,7 @@ class BatchRoomTest {
     }
 
     @Test
-    void singleCallsAndExpiries_fitIntoOneTurn_andScarceRequestsDoNot() {
+    void singleCalls_fitIntoOneTurn_largeExpiriesIntoTwo_andScarceRequestsNeedMore() {
         Query get = Requests.value(1, 1);
         long firstEstimate = new ResultSizes().estimate(Requests.request(get), Kinds.ALL.describe(get));
         LogItem expiry = LogItem.newBuilder()
@@ -123,7 +123,8 @@ class BatchRoomTest {
 
         assertThat(BatchRoom.cost(estimates, add(1))).isLessThanOrEqualTo(FairQueue.QUANTUM);
         assertThat(BatchRoom.cost(estimates, get(firstEstimate))).isLessThanOrEqualTo(FairQueue.QUANTUM);
-        assertThat(BatchRoom.cost(estimates, GatewayRequest.Append.of(expiry))).isLessThanOrEqualTo(FairQueue.QUANTUM);
+        assertThat(BatchRoom.cost(estimates, GatewayRequest.Append.of(expiry)))
+                .isBetween(FairQueue.QUANTUM + 1, 2 * FairQueue.QUANTUM);
         assertThat(BatchRoom.cost(estimates, page())).isGreaterThan(FairQueue.QUANTUM);
         assertThat(BatchRoom.cost(estimates, new StreamRequest.CursorRequest(7, null, 1, null)))
                 .isGreaterThan(FairQueue.QUANTUM);

@@ -151,19 +151,59 @@ class FairQueueTest {
     }
 
     @Test
-    void busyLane_isServedWithEverySecondBatch_inAFloodOfSingleCalls() {
+    void busyLane_getsAboutHalfOfTheUnits_inAFloodOfSingleCalls() {
         forEachSeed(random -> {
-            add(0, MOST_COST);
+            add(0, 10 * MOST_COST);
             for (int i = 0; i < 3_000; i++) {
                 add(0, anyCost(random));
             }
-            for (int i = 0; i < 10; i++) {
-                for (int single = 0; single < 400; single++) {
+            long busy = 0;
+            long quiet = 0;
+            long waited = 0;
+            for (int i = 0; i < 40; i++) {
+                for (int single = 0; single < 200; single++) {
                     add(1 + calls, 1 + random.nextInt(FairQueue.QUANTUM));
                 }
-                assertThat(twoBatches()).anyMatch(call -> call.lane() == 0).anyMatch(call -> call.lane() != 0);
+                for (Call call : batch()) {
+                    busy += call.lane() == 0 ? Math.min(call.cost(), FairQueue.MOST_OWED) : 0;
+                    quiet += call.lane() == 0 ? 0 : call.cost();
+                    waited = call.lane() == 0 ? 0 : waited + call.cost();
+                    assertThat(waited).isLessThanOrEqualTo(FairQueue.MOST_OWED + 2 * ROOM);
+                }
             }
+            assertThat(busy).isBetween(quiet / 2, 2 * quiet);
         });
+    }
+
+    @Test
+    void singleCalls_waitForOneLargeRequest_notForOneInEachBatch() {
+        for (int i = 0; i < 20; i++) {
+            add(0, MOST_COST);
+        }
+        for (int lane = 1; lane <= 400; lane++) {
+            add(lane, 40);
+        }
+
+        List<Call> served = new ArrayList<>();
+        while (queue.contains(400)) {
+            served.addAll(batch());
+        }
+
+        assertThat(served).filteredOn(call -> call.lane() == 0).hasSize(1);
+    }
+
+    @Test
+    void largeRequests_areInEverySecondBatch_besideFewSingleCalls() {
+        for (int i = 0; i < 20; i++) {
+            add(0, MOST_COST);
+        }
+        for (int i = 0; i < 20; i++) {
+            add(BYSTANDER, 40);
+            List<Call> both = batch();
+            add(BYSTANDER, 40);
+            both.addAll(batch());
+            assertThat(both).anyMatch(call -> call.lane() == 0).anyMatch(call -> call.lane() == BYSTANDER);
+        }
     }
 
     @Test
