@@ -52,8 +52,12 @@ public final class SessionLeases {
 
     /** Notes that a new or resumed session has a connection. */
     public void attach(SessionId session, SessionRow row, long now) {
-        leases.computeIfAbsent(session, id -> new SessionLease(row, now)).attach(now);
-        mustScan = true;
+        SessionLease known = leases.putIfAbsent(session, new SessionLease(row, now));
+        if (known == null) {
+            mustScan = true;
+        } else {
+            known.attach(now); // this only extends the lease
+        }
     }
 
     /** Returns the id of the session's user; 0 if it has none, or if there is no such session. */
