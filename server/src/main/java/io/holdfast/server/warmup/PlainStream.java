@@ -6,6 +6,7 @@ import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.ServerFrame;
 import io.holdfast.protocol.v1.SessionsGrpc;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,6 +17,9 @@ final class PlainStream implements ScratchStream {
     private final Socket socket;
     private final DataInputStream in;
 
+    /** Joins frames, because a record of TLS costs more than the path of a frame. */
+    private final BufferedOutputStream out;
+
     /** Begins the call at once, because a scratch node accepts each offer. */
     PlainStream(Socket socket) throws IOException {
         this.socket = socket;
@@ -23,7 +27,8 @@ final class PlainStream implements ScratchStream {
             socket.setSoTimeout(PATIENCE_MILLIS);
             socket.setTcpNoDelay(true);
             this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-            socket.getOutputStream().write(PlainFrames.OFFER.toByteArray());
+            this.out = new BufferedOutputStream(socket.getOutputStream());
+            out.write(PlainFrames.OFFER.toByteArray());
             String method = SessionsGrpc.getConnectMethod().getFullMethodName();
             send(PlainFrames.frame(PlainFrames.START, new PlainFrames.Start(method, "").encode()));
         } catch (IOException e) {
@@ -38,11 +43,12 @@ final class PlainStream implements ScratchStream {
     }
 
     private void send(ByteBuffer frame) throws IOException {
-        socket.getOutputStream().write(frame.array(), frame.arrayOffset(), frame.limit());
+        out.write(frame.array(), frame.arrayOffset(), frame.limit());
     }
 
     @Override
     public ServerFrame receive() throws IOException {
+        out.flush();
         byte type;
         byte[] payload;
         do {

@@ -34,7 +34,7 @@ final class ScratchCluster implements AutoCloseable {
             cluster: warm-up
             raft: {election-min: 1s, election-max: 3s}
             snapshots: {apply-time: 24h}
-            limits: {sessions: 16}
+            limits: {sessions: 256}
             tls:
               client: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}
               http: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}

@@ -41,29 +41,36 @@ import java.util.stream.Stream;
  */
 final class ScratchSession {
     private static final int KEYS = 20_000;
+    private static final int CALLS_PER_ROUND = 5;
 
-    /** Puts in flight. They share few entries, so the paths of a frame and a command get warm for little work. */
-    private static final int BATCH = 32;
+    /** Notices in a row after which the leader counts as too slow. */
+    private static final int MOST_NOTICES = 16;
 
     private static final Value VALUE =
             Value.newBuilder().setBinary(ByteString.copyFrom(new byte[32])).build();
 
     private final ScratchStream stream;
+    private final int burst;
     private final List<Long> unacknowledged = new ArrayList<>();
     private long sequence;
-    private long rounds;
+    private long nonce;
     private long dict;
     private long lock;
     private long queue;
 
-    ScratchSession(ScratchStream stream) {
+    /** @param burst the number of puts in flight; a round has about as many keep-alives */
+    ScratchSession(ScratchStream stream, int burst) {
+        this.burst = burst;
         this.stream = stream;
     }
 
     /** Opens the session and its objects. */
     void open() throws IOException, InterruptedException {
         stream.send(ClientFrame.newBuilder()
-                .setHello(Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).setAcknowledgesAtOnce(true))
+                .setHello(Hello.newBuilder()
+                        .setVersion(Limits.PROTOCOL_VERSION)
+                        .setAcknowledgesAtOnce(true)
+                        .setAcceptsNotices(true))
                 .build());
         receive();
         dict = openObject(Parameters.newBuilder().setDict(DictParameters.getDefaultInstance()));
@@ -79,10 +86,6 @@ final class ScratchSession {
 
     /** Causes about eight log entries, and a quorum check. */
     void round() throws IOException, InterruptedException {
-        rounds++;
-        stream.send(ClientFrame.newBuilder()
-                .setKeepAlive(KeepAlive.newBuilder().setNonce(rounds))
-                .build());
         call(put());
         LockCommand.Builder ofLock = LockCommand.newBuilder().setObject(lock);
         Reply grant = call(Command.newBuilder()
@@ -94,12 +97,12 @@ final class ScratchSession {
         QueueCommand.Builder ofQueue = QueueCommand.newBuilder().setObject(queue);
         call(Command.newBuilder().setQueue(ofQueue.setPut(QueuePut.newBuilder().addValues(VALUE))));
         call(Command.newBuilder().setQueue(ofQueue.setGet(QueueGet.newBuilder().setMax(1))));
-        exchange(Stream.generate(() -> request(put())).limit(BATCH).toList());
+        exchange(Stream.generate(() -> request(put())).limit(burst).toList());
         DictQuery.Builder get = DictQuery.newBuilder()
                 .setObject(dict)
                 .setGet(DictGet.newBuilder().setKey(key()));
         exchange(List.of(Request.newBuilder()
-                .setQuery(Query.newBuilder().setId(rounds).setDict(get))
+                .setQuery(Query.newBuilder().setId(sequence).setDict(get))
                 .build()));
     }
 
@@ -121,6 +124,11 @@ final class ScratchSession {
     }
 
     private Reply call(Command.Builder command) throws IOException, InterruptedException {
+        for (int i = 0; i < burst / CALLS_PER_ROUND; i++) { // the entry of the call confirms them
+            stream.send(ClientFrame.newBuilder()
+                    .setKeepAlive(KeepAlive.newBuilder().setNonce(++nonce).setIdle(true))
+                    .build());
+        }
         return exchange(List.of(request(command)));
     }
 
@@ -149,6 +157,9 @@ final class ScratchSession {
 
     private ServerFrame receive() throws IOException, InterruptedException {
         ServerFrame frame = stream.receive();
+        for (int i = 0; i < MOST_NOTICES && frame.hasNotice(); i++) {
+            frame = stream.receive();
+        }
         if (!(frame.hasResults() || frame.hasKeepAlive() || frame.hasWelcome())) {
             throw new IOException("the stream has ended");
         }

@@ -11,6 +11,7 @@ interface ScratchStream extends Closeable {
     /** Longest wait for a frame. */
     int PATIENCE_MILLIS = 5_000;
 
+    /** Sends a frame, at the latest with the next {@link #receive}. */
     void send(ClientFrame frame) throws IOException;
 
     /** Blocks until the next frame arrives. Throws {@link IOException} if the stream ends or is too slow. */

@@ -43,8 +43,18 @@ public final class WarmUp implements AutoCloseable {
     private static final int ROUNDS = 4_000;
 
     /** Rounds of one session. Each fourth session uses gRPC, and the others plain frames. */
-    static final int ROUNDS_PER_SESSION = 100;
+    static final int ROUNDS_PER_SESSION = 20;
 
+    /**
+     * Number of first rounds with large bursts. These share few entries, so even a slow machine compiles the paths of a
+     * frame and a command in time. The later rounds are for the path of an entry.
+     */
+    private static final int BURST_ROUNDS = 200;
+
+    private static final int LARGE_BURST = 256;
+    private static final int SMALL_BURST = 16;
+
+    private static final int START_ATTEMPTS = 3;
     private static final long SPARE_DISK_BYTES = 256L << 20;
     private static final long SPARE_DESCRIPTORS = 2_048;
     private static final long PAUSE_MILLIS = 5;
@@ -113,8 +123,7 @@ public final class WarmUp implements AutoCloseable {
 
     private void runCluster(WarmUpPace pace, int maxRounds)
             throws IOException, NodeStartException, InterruptedException {
-        try (ScratchCluster cluster = new ScratchCluster(folder, MARK)) {
-            cluster.start();
+        try (ScratchCluster cluster = startCluster(() -> new ScratchCluster(folder, MARK))) {
             while (rounds < maxRounds && awaitTurn(pace)) {
                 int session = rounds / ROUNDS_PER_SESSION;
                 Optional<ScratchStream> leader = cluster.connect(/* isGrpc= */ session % 4 == 1);
@@ -126,10 +135,32 @@ public final class WarmUp implements AutoCloseable {
         }
     }
 
+    /** Source of scratch clusters with new ports. */
+    interface Clusters {
+        ScratchCluster create() throws IOException;
+    }
+
+    /** Returns a running cluster. Any connection of this machine may take one of its ports before it listens. */
+    ScratchCluster startCluster(Clusters clusters) throws IOException, NodeStartException {
+        for (int attempt = 1; ; attempt++) {
+            ScratchCluster cluster = clusters.create();
+            try {
+                cluster.start();
+                return cluster;
+            } catch (NodeStartException | RuntimeException e) {
+                cluster.close();
+                if (attempt == START_ATTEMPTS || ended) {
+                    throw e;
+                }
+                FileTrees.delete(folder);
+            }
+        }
+    }
+
     /** Returns false if the stream has failed. On a busy machine, the scratch cluster may lose its leader. */
     private boolean runSession(ScratchStream leader, WarmUpPace pace, int end) throws InterruptedException {
         try (leader) {
-            ScratchSession session = new ScratchSession(leader);
+            ScratchSession session = new ScratchSession(leader, rounds < BURST_ROUNDS ? LARGE_BURST : SMALL_BURST);
             session.open();
             for (; rounds < end && awaitTurn(pace); rounds++) {
                 session.round();

@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.config.TlsConfig;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,6 +70,29 @@ class WarmUpTest {
                 .allMatch(tls -> tls.clientCertificates() == TlsConfig.ClientCertificates.REQUIRED);
         assertThat(scratch.members().stream().flatMap(node -> Stream.of(node.client(), node.raft(), node.http())))
                 .allMatch(port -> port.host().equals("127.0.0.1"));
+    }
+
+    @Test
+    @Tag("slow")
+    void scratchCluster_getsOtherPorts_ifOneIsTaken() throws Exception {
+        Path folder = data.resolve(WarmUp.FOLDER);
+        List<Endpoint> ports = new ArrayList<>();
+        try (ServerSocket other = new ServerSocket()) {
+            WarmUp.Clusters clusters = () -> {
+                ScratchCluster cluster = new ScratchCluster(folder, "scratch");
+                ports.add(ConfigReader.read(folder.resolve("scratch.yaml"))
+                        .requireMember("scratch-b")
+                        .raft());
+                if (!other.isBound()) {
+                    other.bind(ports.get(0).resolve());
+                }
+                return cluster;
+            };
+            new WarmUp(config(Map.of()), () -> true, () -> 0)
+                    .startCluster(clusters)
+                    .close();
+        }
+        assertThat(ports).hasSizeGreaterThan(1);
     }
 
     @ParameterizedTest
