@@ -49,6 +49,9 @@ final class ClientEventLoops implements AutoCloseable {
     /** Time for the handshakes of TLS and HTTP/2, and for the headers of the first call. */
     private static final long HANDSHAKE_SECONDS = 10;
 
+    /** Half of Netty's default. The results of each entry wake all loops that serve its clients. */
+    private static final int LOOPS = Math.max(2, Runtime.getRuntime().availableProcessors());
+
     private final int limit;
     private final Relays relays;
     private final LimitMetrics metrics;
@@ -77,13 +80,14 @@ final class ClientEventLoops implements AutoCloseable {
         this.metrics = metrics;
         this.connections = connections;
         this.accepting = new MultiThreadIoEventLoopGroup(1, NodeThreads.forEventLoops("accepting-" + node), handlers());
-        this.serving = new MultiThreadIoEventLoopGroup(NodeThreads.forEventLoops("clients-" + node), handlers()) {
-            /** gRPC calls this method for a connection that has its event loop already. */
-            @Override
-            public ChannelFuture register(Channel connection) {
-                return connection.newSucceededFuture();
-            }
-        };
+        this.serving =
+                new MultiThreadIoEventLoopGroup(LOOPS, NodeThreads.forEventLoops("clients-" + node), handlers()) {
+                    /** gRPC calls this method for a connection that has its event loop already. */
+                    @Override
+                    public ChannelFuture register(Channel connection) {
+                        return connection.newSucceededFuture();
+                    }
+                };
         metrics.watch(LIMIT, limit, this, ClientEventLoops::sockets);
     }
 
