@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Sessions that rest, with a real node. A rest lasts 5 s, and the grace period 2 s."""
 
+import socket
 import time
 from contextlib import closing
 
 from commands import acquire, add, counter, number, opened, release
-from nodes import Cluster, until
+from nodes import Cluster, free_address, until
 
 from holdfast._core import pb
 from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.session import SessionState
+from holdfast._core.wire import Route
 
 
 def has_begun_a_rest(link):
@@ -66,3 +68,20 @@ def test_silent_connection_makes_room_for_the_next_at_a_limit(connect, name, tmp
         link.keeper._stream.send = lambda *_: None
         assert number(link.call(add(value))) == 1
         assert link.session is session
+
+
+def test_idle_session_waits_for_a_slow_successor_until_it_is_used(connect, endpoints, name):
+    link = connect(endpoints, ttl=30)
+    value, session, search = counter(link, name), link.session, link.keeper.search
+    until(lambda: has_begun_a_rest(link))
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        successor = Route(f"127.0.0.1:{silent.getsockname()[1]}")
+        search.leader, search._followers = Route(free_address()), [successor]
+        search._plan[:0] = search.leader, successor
+        link.keeper._stream.wire._socket.shutdown(socket.SHUT_RDWR)
+        with silent.accept()[0]:
+            begun = link.keeper._now
+            until(lambda: link.keeper._now > begun + 1)
+            assert link.keeper._stream.route == successor
+            assert number(link.call(add(value))) == 1
+    assert link.session is session, "the grace period ends before a third of the TTL"

@@ -225,6 +225,23 @@ def test_search_prefers_a_relay_after_a_balancer_has_led_to_an_unreachable_leade
     assert search.next(1) == Route("n1:1", "lb:1")
 
 
+def test_search_tries_the_likely_successor_first_and_waits_only_for_followers():
+    members = [pb.Member(node=node, address=node + ":1") for node in ("n3", "n2", "n1")]
+    search = Search(("n3:1", "n2:1", "n1:1", "lb:1"))
+    search.welcomed(Route("n1:1"), pb.Welcome(node="n1", members=members), 0)
+    routes = [search.next(1) for _ in range(4)]
+    assert [route.address for route in routes] == ["n1:1", "n2:1", "n3:1", "lb:1"]
+    leader, successor, other, balancer = routes
+    assert search.times_out(successor, 4, True, 30), "the leader may still run"
+    search.refused(leader)
+    assert not search.times_out(successor, 9, True, 30)
+    assert all(search.times_out(route, 4, True, ttl) for route, ttl in [(leader, 30), (balancer, 30), (successor, 0)])
+    assert search.times_out(successor, 11, True, 30)
+    assert search.times_out(successor, 4, True, 30), "it may hang"
+    search.redirected(other, pb.NotLeader(leader_address="n2:1"))
+    assert not search.times_out(successor, 9, True, 30)
+
+
 def search_behind_round_robin(nodes, down, turn, is_frozen):
     """Returns the rounds that a search needs for the last node, after the first one has led."""
     members = [pb.Member(node=f"n{i}", address=f"n{i}:1") for i in range(nodes)]

@@ -31,6 +31,8 @@ class Heartbeat:
         """End of the current rest by `time.monotonic`, or 0."""
         self.used = True
         """Whether the session was used since the last keep-alive. It has no rest then, and accepts none."""
+        self.is_idle = False
+        """Whether the session has had a rest since its last use."""
         self._idle_from = math.inf  # first nonce whose answer may begin a rest
         self._answers, self._awaits_answer = _ACTIVE_ANSWERS, False
         self._settings, self._session, self._main, self._welcome = settings, session, main, welcome
@@ -58,7 +60,7 @@ class Heartbeat:
 
     def use(self) -> None:
         """Ends a rest, and declines those that are on their way. It must precede each request, unless `used` is set."""
-        self.used, self._idle_from = True, math.inf
+        self.used, self.is_idle, self._idle_from = True, False, math.inf
         self._session.end_rest()
         if self.rest_end:
             self._sent_at, self.rest_end = min(self.rest_end, time.monotonic()), 0.0
@@ -102,7 +104,7 @@ class Heartbeat:
         start = min(answer.nonce / 1e6, self._sent_at)
         if answer.rest_millis and answer.nonce >= self._idle_from:
             start = self.rest_end = start + answer.rest_millis / 1000
-            self._answers, self._open_at = 0, now
+            self._answers, self._open_at, self.is_idle = 0, now, True
             self.close()
         self._session.confirmed(start)
 

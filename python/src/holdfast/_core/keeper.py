@@ -59,7 +59,7 @@ class Keeper:
         self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
         self._lost: dict[str, object] = {}
         self._reported = SessionState.LOST
-        self._sent_close = self._finished = self._observed = False
+        self._sent_close = self._finished = self._observed = self._was_idle = False
         # The clock of the timers leaves out pauses of this thread, such as a held GIL. They are no fault of the node.
         self._now = self._ticked_at = self._attempt_at = 0.0
         self._real = self._renewed_at = self._tended_at = self._hello_at = time.monotonic()
@@ -132,7 +132,7 @@ class Keeper:
         if (heartbeat := self._heartbeat) and not heartbeat.used:
             if heartbeat.rest_end:  # a rest is no silence of the node
                 heartbeat.answered_at = heartbeat.bytes_at = self._now
-            if self._observed or self.listeners or self.close_by or not self._ledger.is_idle():
+            if self._is_in_use():
                 self._observed = False
                 heartbeat.use()
         due = not heartbeat or self._real >= heartbeat.due
@@ -170,9 +170,14 @@ class Keeper:
         if stream and stream.failure and stream is self._stream:
             if self._heartbeat:
                 self._ledger.cuts.reason = f"{stream.route}: {stream.failure}"
+            elif not stream.wire.is_connected:
+                self.search.refused(stream.route)
             if self._silent and self._silent.route == stream.route:  # a node at a limit ends new connections
                 self._keep_open(None)
             self._leave(stream.failure)
+
+    def _is_in_use(self) -> bool:
+        return bool(self._observed or self.listeners or self.close_by) or not self._ledger.is_idle()
 
     def _advance(self) -> None:
         real = time.monotonic()
@@ -247,8 +252,9 @@ class Keeper:
 
     def _check(self, stream: Stream, now: float) -> None:
         if not self._heartbeat:
-            if now - self._attempt_at > min(3, (0.5 if self.session.id else 1) * (1 + self.search.timeouts)):
-                self.search.timeouts += 1
+            is_patient = self.session.id and self._was_idle and stream.wire.is_connected and not self._is_in_use()
+            ttl = self.session.ttl if is_patient else 0
+            if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl):
                 self._leave("no answer")
         elif self._heartbeat.is_silent(now):
             self.search.suspect(stream.route, now)
@@ -277,6 +283,8 @@ class Keeper:
             self._stream = Stream(self._settings, route, "Sessions/Connect", pb.ServerFrame)
         except (OSError, ValueError) as error:
             self.search.results[route] = str(error)
+            if isinstance(error, ConnectionRefusedError):
+                self.search.refused(route)
             return
         self.search.results.setdefault(route, "no answer")
         hello = pb.Hello(
@@ -363,6 +371,7 @@ class Keeper:
 
     def _leave(self, why: str, keep_open: bool = False) -> None:
         if self._heartbeat:
+            self._was_idle = self._heartbeat.is_idle
             self._heartbeat.close()
             self.session.end_rest()
         if stream := self._stream:

@@ -26,6 +26,8 @@ class Search:
         """Addresses at which another cluster has answered the last attempt."""
         self._endpoints = endpoints
         self._reached: set[str] = set()
+        self._followers: list[Route] = []
+        self._is_leader_gone = self._has_waited = False
         self._is_outside = False
         self._plan = self.routes()
         self._tried: set[Route] = set()
@@ -72,6 +74,24 @@ class Search:
         self.due = now + self._pause * self._random.uniform(0.5, 1)
         return None
 
+    def times_out(self, route: Route, seconds: float, resumes: bool, idle_ttl: float) -> bool:
+        """Returns whether to give up Hello, and counts that. `idle_ttl` is 0 unless an idle session is connected.
+
+        After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So an idle
+        session waits longer for a follower of its last leader, once for each report of a new leader. It does so only
+        if that leader is gone, because the grace period may run otherwise.
+        """
+        longer = idle_ttl / 3 if self._is_leader_gone and not self._has_waited and route in self._followers else 0
+        if seconds <= max(longer, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
+            return False
+        self.timeouts += 1
+        self._has_waited |= longer > 0
+        return True
+
+    def refused(self, route: Route) -> None:
+        """Notes that a TCP connection has failed to open, without a timeout."""
+        self._is_leader_gone |= route == self.leader
+
     def learn(self, members: Iterable[pb.Member]) -> None:
         self.members = {each.node: each.address for each in members if each.address} or self.members
 
@@ -79,6 +99,9 @@ class Search:
         self.learn(answer.members)
         self._reached.add(source.entry)
         self._repeat = None
+        is_new = Route(answer.leader_address) in self._followers
+        self._is_leader_gone |= is_new or source == self.leader
+        self._has_waited &= not is_new
         if (address := answer.leader_address) and Route(address, source.entry) not in self._skipped:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:
@@ -94,6 +117,12 @@ class Search:
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self.leader, self._relays, self._repeat = route, welcome.relays, None
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
+        is_direct = route == Route(self.members.get(welcome.node, ""))
+        # With equal logs, the smallest peer id is elected.
+        followers = sorted((node + "~", address) for node, address in self.members.items() if node != welcome.node)
+        self._followers = [Route(address) for _, address in followers if is_direct]
+        self._plan[1:1] = self._followers[:1]
+        self._is_leader_gone = self._has_waited = False
         self.results, self.strangers = {}, set()
         self._pause = self.timeouts = 0
         self.due = now + 0.1  # a node that ends each stream at once must not cause a busy loop

@@ -142,7 +142,7 @@ class Wire:
         self.unsent = f"CONNECT {route.address} HTTP/1.1\r\n\r\n".encode() if route.relay else b""
         self._early = b""  # waits for the relay and for the handshake
         self._relay_answer = b"" if route.relay else None
-        self._connected = False
+        self.is_connected = False
         self._peers: list[Any] = (
             beside._peers[-1:] if beside else socket.getaddrinfo(*split_address(route.entry), type=socket.SOCK_STREAM)
         )
@@ -181,11 +181,11 @@ class Wire:
         try:
             sent = self._socket.send(data, _NO_SIGNAL)
             self.unsent = data[sent:] if sent < len(data) else b""
-            self._connected = True
+            self.is_connected = True
         except BlockingIOError:
             pass
         except OSError as error:
-            if self._connected:
+            if self.is_connected:
                 self.unsent = b""  # the next reads return the node's last message, and then fail
             elif error.errno != errno.ENOTCONN:
                 self._try_next(error)
@@ -218,7 +218,7 @@ class Wire:
 
     def read(self, limit: int = _READ_BYTES) -> bytes:
         """Returns bytes that have arrived, which may be none. It takes at most `limit` bytes from the socket."""
-        if not self._connected:
+        if not self.is_connected:
             return b""
         try:
             data = self._socket.recv(limit)

@@ -4,6 +4,7 @@ package io.holdfast.client.internal.session;
 import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.Member;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,6 +69,14 @@ public record ClusterRoutes(
             }
         }
         return routes;
+    }
+
+    /** Returns the address of the follower with the smallest peer id, which is elected if the logs are equal. */
+    Optional<String> likelySuccessor() {
+        return members.stream()
+                .filter(member -> !member.getNode().equals(leader))
+                .min(Comparator.comparing(member -> member.getNode() + "~"))
+                .map(Member::getAddress);
     }
 
     /** Returns the routes that a watch tries, beginning with that to the leader. */

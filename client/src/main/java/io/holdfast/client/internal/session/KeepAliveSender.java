@@ -102,6 +102,12 @@ final class KeepAliveSender {
         closeOwn("The session rests");
     }
 
+    /** Returns whether a keep-alive has followed the last rest, and the alarm comes no later than a check would. */
+    boolean continuesRest() {
+        Lease lease = leader == null ? null : leader.session().lease();
+        return lease != null && isDormant && lease.awaitsAnswer() && timers.interval() >= 2 * RestAlarm.ANSWER_NANOS;
+    }
+
     private void closeOwn(String why) {
         KeepAliveConnection left = stream;
         stream = null;

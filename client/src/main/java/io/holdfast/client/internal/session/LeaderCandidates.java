@@ -165,6 +165,8 @@ final class LeaderCandidates {
     void disconnected(long now) {
         if (routes().isIndirect()) {
             delayUnproven(now, prefersRelays ? SUSPECT_NANOS : HEAD_START_NANOS);
+        } else {
+            turn = routes().likelySuccessor().map(all()::indexOf).orElse(turn);
         }
     }
 

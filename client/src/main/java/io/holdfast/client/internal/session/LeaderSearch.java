@@ -24,16 +24,6 @@ import org.slf4j.LoggerFactory;
 final class LeaderSearch {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSearch.class);
 
-    /**
-     * Time limits for the answer to {@code Hello}. The leader must commit a log entry to open a session, but not to
-     * resume one. Each notice of the leader restarts the limit.
-     */
-    private static final long RESUME_MILLIS = 500;
-
-    private static final long OPEN_MILLIS = 1_000;
-    /** Upper bound for these limits, which grow if no node answers in time. */
-    private static final long MOST_MILLIS = 3_000;
-
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SessionKeeper keeper;
@@ -44,6 +34,7 @@ final class LeaderSearch {
     private final Backoff backoff = new Backoff();
     private final ConnectAttempts attempts;
     private final SuccessorCheck successor;
+    private final HelloLimits limits;
     private @Nullable Connection connection;
     /** The last connection to a leader. Its end would begin the grace period, which a slow search could miss. */
     private @Nullable Connection former;
@@ -64,6 +55,7 @@ final class LeaderSearch {
         this.options = options;
         this.channels = channels;
         this.events = events;
+        this.limits = new HelloLimits(keeper);
         this.successor = new SuccessorCheck(keeper, channels);
         this.candidates = new LeaderCandidates(options.addresses());
     }
@@ -106,8 +98,8 @@ final class LeaderSearch {
 
     private void awaitAnswer(Connection attempt) {
         stopAttemptTimeout();
-        long millis = patienceMillis(attempt.session().key() != null);
-        attemptTimeout = keeper.schedule(() -> attemptOver(attempt), TimeUnit.MILLISECONDS.toNanos(millis));
+        int rounds = backoff.failures() / Math.max(2, 2 * candidates.all().size());
+        attemptTimeout = keeper.schedule(() -> attemptOver(attempt), HelloLimits.of(attempt, rounds));
     }
 
     /** Handles a notice of the leader. Before {@code Welcome}, it reports that {@code Hello} waits for the log. */
@@ -159,18 +151,13 @@ final class LeaderSearch {
         seekLater();
     }
 
-    private long patienceMillis(boolean resuming) {
-        int rounds = backoff.failures() / Math.max(2, 2 * candidates.all().size());
-        return Math.min(MOST_MILLIS, (resuming ? RESUME_MILLIS : OPEN_MILLIS) << Math.min(rounds, 3));
-    }
-
     private void attemptOver(Connection attempt) {
         if (!isCurrent(attempt) || welcomed) {
             return;
         }
-        long lost = attempt.progress().takeLostNanos();
-        if (lost > 0) {
-            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), lost);
+        long further = Math.max(attempt.progress().takeLostNanos(), limits.extend(attempt, now()));
+        if (further > 0) {
+            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), further);
         } else {
             LOG.debug("{} does not answer", attempt);
             attempts.endUnanswered(attempt.address(), attempt.progress());
@@ -186,6 +173,7 @@ final class LeaderSearch {
             closeFormer("Another connection was welcomed");
             stopAttemptTimeout();
             attempts.reset();
+            limits.welcomed();
             candidates.welcomed(leader.route(), welcome);
         }
     }
@@ -200,6 +188,7 @@ final class LeaderSearch {
             return;
         }
         candidates.learn(notLeader.getMembersList());
+        limits.notLeader(from, notLeader);
         String seen = "the node " + ConnectAttempts.leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
         leave("It does not lead");
@@ -251,6 +240,7 @@ final class LeaderSearch {
      */
     void broken(Connection from, Status status, boolean lived) {
         LOG.debug("{} broke", from);
+        limits.broken(from);
         if (!welcomed) {
             attempts.end(
                     from.address(), channels.failure(status, from.progress().step()));

@@ -38,6 +38,7 @@ final class Lease {
     /** First keep-alive whose answer may begin a rest. */
     private long idleFrom = NO_NONCE;
 
+    private volatile boolean isIdle;
     private volatile long restEnd;
     private long answersSinceRest = ACTIVE_ANSWERS;
 
@@ -60,6 +61,10 @@ final class Lease {
     synchronized void adjust(long ttl, long grace) {
         ttlNanos = ttl;
         graceNanos = Math.min(grace, ttl);
+    }
+
+    long ttlNanos() {
+        return ttlNanos;
     }
 
     long graceNanos() {
@@ -112,6 +117,7 @@ final class Lease {
             restEnd = lastAnswered.at() + nanos;
             validFrom = restEnd;
             answersSinceRest = 0;
+            isIdle = true;
         }
     }
 
@@ -126,11 +132,18 @@ final class Lease {
         return rests;
     }
 
-    /** Ends the rest like {@link #endRest}, and lets the next keep-alive request none. */
+    /** Ends the rest, and lets the next keep-alive request none. Returns whether the session was idle. */
     synchronized boolean use(long now) {
-        boolean rested = endRest(now);
+        boolean wasIdle = isIdle;
+        endRest(now);
+        isIdle = false;
         used = true; // last, because other threads skip this method when they see it
-        return rested;
+        return wasIdle;
+    }
+
+    /** Returns whether the session has had a rest since its last use. It holds no lock then. */
+    boolean isIdle() {
+        return isIdle;
     }
 
     boolean isUsed() {

@@ -198,6 +198,12 @@ public final class Session {
         afterRest = action;
     }
 
+    /** Returns whether the session has had a rest since its last use, and no call waits to be sent. */
+    boolean isIdle() {
+        Lease current = lease;
+        return current != null && current.isIdle() && outbox.isEmpty();
+    }
+
     boolean awaitsResults() {
         return !inFlight.isEmpty();
     }

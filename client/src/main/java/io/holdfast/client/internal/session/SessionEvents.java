@@ -34,7 +34,7 @@ final class SessionEvents implements Connection.Events {
     @Override
     public void keepAliveAnswered(Connection from, KeepAliveAnswer answer) {
         from.session().keepAliveAnswered(answer);
-        keeper.keepAliveAnswered();
+        keeper.monitor().answered(answer);
     }
 
     @Override

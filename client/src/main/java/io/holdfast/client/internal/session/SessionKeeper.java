@@ -71,7 +71,7 @@ public final class SessionKeeper implements AutoCloseable {
         this.search = new LeaderSearch(this, options, channels, events, attempts);
         this.routes = search.routes();
         this.keepAlives = new KeepAliveSender(this, channels, events);
-        this.monitor = new SessionMonitor(this, search, keepAlives, attempts, notifier);
+        this.monitor = new SessionMonitor(this, search, keepAlives, attempts, notifier, channels);
     }
 
     /** Begins to connect. Does not block. */
@@ -337,18 +337,8 @@ public final class SessionKeeper implements AutoCloseable {
         search.broken(from, status, now() - from.helloAt() > GOOD_CONNECTION_NANOS);
     }
 
-    /**
-     * Checks the session after the answer to a keep-alive, if the listeners do not know yet that the client is
-     * connected.
-     */
-    void keepAliveAnswered() {
-        if (!notifier.isReported(SessionState.CONNECTED)) {
-            thread.post(() -> {
-                if (!closing && session.lease() != null) {
-                    monitor.check();
-                }
-            });
-        }
+    SessionMonitor monitor() {
+        return monitor;
     }
 
     LeaderSearch search() {

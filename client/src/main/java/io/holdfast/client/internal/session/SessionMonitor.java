@@ -2,6 +2,8 @@
 package io.holdfast.client.internal.session;
 
 import io.holdfast.client.internal.concurrent.Timeouts;
+import io.holdfast.client.internal.transport.Channels;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Checks the session periodically. It reports the connection state, leaves a node that does not answer, and replaces a
  * session that has expired. No check runs while the session rests.
  *
- * <p>This class belongs to the session thread and is not thread-safe.
+ * <p>This class belongs to the session thread and is not thread-safe, except for {@link #answered}.
  */
 final class SessionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(SessionMonitor.class);
@@ -23,6 +25,7 @@ final class SessionMonitor {
     private final KeepAliveSender keepAlives;
     private final ConnectAttempts attempts;
     private final SessionStateNotifier notifier;
+    private final RestAlarm alarm;
     private long lastCheck;
     private long resumedAt;
 
@@ -34,7 +37,9 @@ final class SessionMonitor {
             LeaderSearch search,
             KeepAliveSender keepAlives,
             ConnectAttempts attempts,
-            SessionStateNotifier notifier) {
+            SessionStateNotifier notifier,
+            Channels channels) {
+        this.alarm = new RestAlarm(channels, () -> keeper.later(this::overdue, 0));
         this.keeper = keeper;
         this.search = search;
         this.keepAlives = keepAlives;
@@ -51,6 +56,31 @@ final class SessionMonitor {
     /** Records that a node has accepted the session now. The silence of an earlier node does not count. */
     void resumed() {
         resumedAt = now();
+    }
+
+    /** Handles the answer to a keep-alive after the session has, on the thread of the transport. */
+    void answered(KeepAliveAnswer answer) {
+        long left = answer.getRestMillis() > 0 ? restNanos() : 0;
+        if (left > 0) {
+            alarm.restBegan(TimeUnit.MILLISECONDS.toNanos(answer.getRestMillis()), left);
+        }
+        if (!notifier.isReported(SessionState.CONNECTED)) {
+            keeper.later(this::checkIfOpen, 0);
+        }
+    }
+
+    private void checkIfOpen() {
+        if (!keeper.isClosing() && keeper.current().lease() != null) {
+            check();
+        }
+    }
+
+    /** Runs the check that has waited for a rest which the leader has not granted. */
+    private void overdue() {
+        if (afterRest != null) {
+            afterRest.cancel(false);
+            tick();
+        }
     }
 
     /** Resumes the periodic checks after a rest that has ended early. */
@@ -98,7 +128,7 @@ final class SessionMonitor {
      */
     private void tickLater() {
         try {
-            long rest = restNanos();
+            long rest = nanosOfSleep();
             if (rest > 0) {
                 keepAlives.rest();
                 search.endCheck();
@@ -110,6 +140,12 @@ final class SessionMonitor {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             tickLater();
         }
+    }
+
+    /** Returns the remaining time of the rest, or the length of the next one if it was just requested. */
+    private long nanosOfSleep() {
+        long rest = restNanos();
+        return rest <= 0 && keeper.current().isIdle() && keepAlives.continuesRest() ? alarm.expectedRest() : rest;
     }
 
     /** Returns half an interval of the keep-alives, or less if the leader is silent. */
@@ -169,12 +205,20 @@ final class SessionMonitor {
             search.againFromHere("It receives nothing");
         } else if (restNanos() <= 0) {
             keepAlives.tick(now, resumedAt);
-            if (silenceNanos(connection, now) >= keepAlives.timers().suspicious()) {
+            if (silenceNanos(connection, now) >= keepAlives.timers().suspicious() && isUrgent(session)) {
                 search.checkSuccessor();
             } else {
                 search.endCheck();
             }
         }
+    }
+
+    /**
+     * Returns whether a check for a successor is worth a connection. A short pause of the leader must not make an idle
+     * fleet connect. Behind a balancer, the search that follows the silence may be too slow.
+     */
+    private boolean isUrgent(Session session) {
+        return !session.isIdle() || keeper.routes().isIndirect();
     }
 
     private long now() {

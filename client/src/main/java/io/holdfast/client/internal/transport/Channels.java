@@ -4,6 +4,8 @@ package io.holdfast.client.internal.transport;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import java.util.concurrent.ScheduledFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Creates gRPC channels to nodes. Tests replace it. */
 public interface Channels extends AutoCloseable {
@@ -34,6 +36,11 @@ public interface Channels extends AutoCloseable {
      */
     default void afterSending(Runnable task) {
         task.run();
+    }
+
+    /** Runs a task that does not block on the transport's thread, after a delay. Returns null if it has no timers. */
+    default @Nullable ScheduledFuture<?> schedule(Runnable task, long delayNanos) {
+        return null;
     }
 
     /** Returns why a connection or call has failed, as the end of a sentence that begins with the address. */

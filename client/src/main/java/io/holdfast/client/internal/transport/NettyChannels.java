@@ -21,6 +21,7 @@ import io.holdfast.client.internal.concurrent.ClientThreads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -194,6 +195,11 @@ public final class NettyChannels implements Channels {
         } catch (RejectedExecutionException e) { // the client is closed
             task.run();
         }
+    }
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, long delayNanos) {
+        return loop.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -63,6 +63,16 @@ class LeaderCandidatesTest {
                 .containsExactlyInAnyOrder("a:1", "b:1");
     }
 
+    @Test
+    void searchAfterAConnection_beginsAtTheFollowerWithTheSmallestName() {
+        LeaderCandidates inside = new LeaderCandidates(List.of("n3:1", "n2:1", "n1:1"));
+        for (List<String> pair : List.of(List.of("n1", "n2"), List.of("n3", "n1"), List.of("n2", "n1"))) {
+            inside.welcomed(direct(pair.get(0) + ":1"), welcome(pair.get(0)));
+            inside.disconnected(0);
+            assertThat(inside.next(0)).isEqualTo(direct(pair.get(1) + ":1"));
+        }
+    }
+
     // ---- a client that has only the address of a balancer
 
     private static final Route BALANCER = direct("lb:1");

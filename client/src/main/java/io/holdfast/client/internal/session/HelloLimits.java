@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.client.internal.session;
+
+import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.protocol.v1.NotLeader;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Time limits for the answer to {@code Hello}, in nanoseconds. Each notice of the leader restarts the limit.
+ *
+ * <p>After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So an idle
+ * session waits longer for a follower of its last leader. It does so only if that leader is gone, because the grace
+ * period may run otherwise. This class belongs to the session thread and is not thread-safe.
+ */
+final class HelloLimits {
+    private static final long RESUME_MILLIS = 500;
+
+    /** The leader must commit a log entry to open a session, but not to resume one. */
+    private static final long OPEN_MILLIS = 1_000;
+
+    private static final long MOST_MILLIS = 3_000;
+
+    private final SessionKeeper keeper;
+    private boolean isLeaderGone;
+
+    /** True after a long wait without an answer. The node may hang, so only a report of a new leader allows another. */
+    private boolean hasWaited;
+
+    HelloLimits(SessionKeeper keeper) {
+        this.keeper = keeper;
+    }
+
+    void welcomed() {
+        isLeaderGone = false;
+        hasWaited = false;
+    }
+
+    /** Notes that a connection has failed, without a timeout. */
+    void broken(Connection attempt) {
+        isLeaderGone |= isToLastLeader(attempt) && attempt.progress().step() == ConnectProgress.Step.CONNECT;
+    }
+
+    void notLeader(Connection from, NotLeader answer) {
+        String leader = answer.getLeader();
+        boolean isNew = !leader.isEmpty() && !leader.equals(keeper.routes().leader());
+        isLeaderGone |= isNew || isToLastLeader(from);
+        hasWaited &= !isNew;
+    }
+
+    private boolean isToLastLeader(Connection connection) {
+        return connection.route().equals(keeper.routes().session());
+    }
+
+    /** Returns the limit of an attempt. It grows with the rounds in which no node has answered in time. */
+    static long of(Connection attempt, int rounds) {
+        long first = attempt.session().key() != null ? RESUME_MILLIS : OPEN_MILLIS;
+        return TimeUnit.MILLISECONDS.toNanos(Math.min(MOST_MILLIS, first << Math.min(rounds, 3)));
+    }
+
+    /** Returns the time until the next check of an attempt that has reached its limit; not positive if it must end. */
+    long extend(Connection attempt, long now) {
+        Lease lease = attempt.session().lease();
+        if (lease == null || !isLeaderGone || hasWaited || !mayWaitFor(attempt)) {
+            return 0;
+        }
+        long left = lease.ttlNanos() / 3 - (now - attempt.helloAt());
+        hasWaited = left <= 0;
+        return Math.min(TimeUnit.MILLISECONDS.toNanos(RESUME_MILLIS), left); // a call must not wait any longer
+    }
+
+    private boolean mayWaitFor(Connection attempt) {
+        return attempt.session().isIdle()
+                && !keeper.isClosing()
+                && attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0
+                && !keeper.routes().isIndirect()
+                && keeper.routes().toFollowers().contains(attempt.route());
+    }
+}
