@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.compare;
 
+import io.holdfast.bench.fleet.SimulatedFleet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,20 +15,33 @@ final class IdleClients {
     /** Clients of one process. Each has several file descriptors and threads. */
     private static final int PER_PROCESS = 2_500;
 
+    private static final int SIMULATED_PER_PROCESS = 10_000;
+
     final Deployment cluster;
     private final Map<DriverProcess, Integer> counts = new LinkedHashMap<>();
+    private final boolean isSimulated;
 
-    IdleClients(Deployment cluster) {
+    IdleClients(Deployment cluster, boolean isSimulated) {
+        this.isSimulated = isSimulated;
         this.cluster = cluster;
     }
 
     /** Replaces all clients. */
     void connect(int count) throws IOException {
         kill();
-        for (int left = count; left > 0; left -= PER_PROCESS) {
-            counts.put(new DriverProcess(cluster.product, cluster.layout), Math.min(left, PER_PROCESS));
+        int most = isSimulated ? SIMULATED_PER_PROCESS : PER_PROCESS;
+        for (int left = count; left > 0; left -= most) {
+            counts.put(new DriverProcess(driver(), cluster.layout), Math.min(left, most));
         }
         request("connect");
+    }
+
+    private ProcessBuilder driver() {
+        // The simulation would optimize its paths of a failover while the nodes need the processors.
+        return isSimulated
+                ? cluster.product.java(
+                        "-XX:TieredStopAtLevel=1", SimulatedFleet.class.getName(), cluster.layout.clientAddresses())
+                : cluster.product.driver(cluster.layout);
     }
 
     /** Sends a request about all its clients to each process, and returns the words of the replies. */

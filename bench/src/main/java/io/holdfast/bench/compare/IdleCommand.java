@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
         showDefaultValues = true,
         description = "Measures the processor time and memory of a new cluster with idle sessions. Needs Linux.")
 public final class IdleCommand implements Callable<Integer> {
-    /** Time after which each client has resumed or lost its session: twice the TTL. */
-    private static final long FAILOVER_MILLIS = 20_000;
+    /** Time after which each client has resumed or lost its session: three times the TTL. */
+    private static final long FAILOVER_MILLIS = 30_000;
 
     @Option(
             names = "--sessions",
@@ -58,17 +58,24 @@ public final class IdleCommand implements Callable<Integer> {
     @Option(names = "--kill-leader", description = "Kills Holdfast's leader after each row, and counts lost sessions.")
     private boolean killsLeader;
 
+    @Option(names = "--simulated", description = "Replaces Holdfast's clients by a model that needs one thread.")
+    private boolean isSimulated;
+
     private final List<IdleClients> fleets = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (isSimulated && isRegistered && !restsWithEntries) {
+            System.err.println("--simulated has only clients that rest. With --registered, add --rest-with-entries.");
+            return 2;
+        }
         NodeLaunch.prepare(System.err::println);
         Path folder = Layout.newResults("idle");
         long lost = 0;
         try {
             for (Product product : EnumSet.of(Product.HOLDFAST, peers.toArray(Product[]::new))) {
                 Deployment cluster = new Deployment(product, folder);
-                fleets.add(new IdleClients(cluster));
+                fleets.add(new IdleClients(cluster, isSimulated && product == Product.HOLDFAST));
                 if (restsWithEntries && product == Product.HOLDFAST) {
                     Path config = HoldfastSetup.config(cluster.layout, false);
                     Files.writeString(config, Files.readString(config) + "sessions: {rest-with-entries: true}\n");
@@ -107,8 +114,11 @@ public final class IdleCommand implements Callable<Integer> {
         long lost = count
                 - own.request("sessions").stream().filter(opened::contains).count();
         System.out.printf(
-                "holdfast, %d sessions: %d lost; the leader has had at most %d MiB resident%n",
-                count, lost, Usage.peakMebibytes(own.cluster.pid(own.cluster.leader())));
+                "holdfast, %d sessions%s: %d lost; the leader has had at most %d MiB resident%n",
+                count,
+                isSimulated ? " of simulated clients" : "",
+                lost,
+                Usage.peakMebibytes(own.cluster.pid(own.cluster.leader())));
         own.cluster.start();
         return lost;
     }

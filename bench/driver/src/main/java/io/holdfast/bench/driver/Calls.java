@@ -2,15 +2,22 @@
 package io.holdfast.bench.driver;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** Calls of all callers of a driver process, and the further clients that they need. Not thread-safe. */
 final class Calls {
     /** Maximum number of watching clients. With only one, its library could serve all watchers from one event. */
     private static final int WATCHING_CLIENTS = 10;
+
+    /** Number of clients of a fleet that connect or register at the same time. */
+    private static final int STARTING_CLIENTS = 32;
 
     private final Callable<Driver> connect;
     private final Driver driver;
@@ -86,9 +93,30 @@ final class Calls {
 
     /** Returns that many clients, and connects the missing ones. */
     List<Driver> clients(int count) throws Exception {
+        further.addAll(runAll(Collections.nCopies(Math.max(0, count - 1 - further.size()), connect)));
         List<Driver> all = new ArrayList<>(further(count - 1));
         all.add(driver);
         return all;
+    }
+
+    /** Gives that many clients a registration each. */
+    void register(int count) throws Exception {
+        runAll(clients(count).stream()
+                .map(each -> Executors.callable(() -> each.register("client-" + each.session())))
+                .toList());
+    }
+
+    private static <T> List<T> runAll(List<Callable<T>> tasks) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(STARTING_CLIENTS);
+        try {
+            List<T> results = new ArrayList<>();
+            for (Future<T> result : threads.invokeAll(tasks)) {
+                results.add(result.get());
+            }
+            return results;
+        } finally {
+            threads.shutdown();
+        }
     }
 
     private List<Driver> further(int count) throws Exception {

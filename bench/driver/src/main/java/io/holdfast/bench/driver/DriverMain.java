@@ -89,8 +89,7 @@ public final class DriverMain {
                         .run();
             case "lead" -> calls.driver().campaign(words[1]).first().run();
             case "connect" -> calls.clients(Integer.parseInt(words[1]));
-            case "register" ->
-                calls.clients(Integer.parseInt(words[1])).forEach(each -> each.register("client-" + each.session()));
+            case "register" -> calls.register(Integer.parseInt(words[1]));
             case "sessions" -> {
                 return calls.clients(Integer.parseInt(words[1])).stream()
                         .map(each -> Long.toString(each.session()))

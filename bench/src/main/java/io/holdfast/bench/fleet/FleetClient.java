@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.fleet;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.bench.driver.Driver;
+import io.holdfast.bench.driver.Operation;
+import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.v1.ClientFrame;
+import io.holdfast.protocol.v1.Command;
+import io.holdfast.protocol.v1.Hello;
+import io.holdfast.protocol.v1.KeepAlive;
+import io.holdfast.protocol.v1.Outcome;
+import io.holdfast.protocol.v1.Reply;
+import io.holdfast.protocol.v1.Request;
+import io.holdfast.protocol.v1.Requests;
+import io.holdfast.protocol.v1.Result;
+import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.protocol.v1.Value;
+import io.holdfast.protocol.v1.Welcome;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Selector;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Model of an idle Java client, with a real session. It has the default timers of {@code docs/design/sessions.md}, but
+ * no second connection, and does not replace a lost session. It assumes that only the leader fails.
+ * All times are in milliseconds. Safe for any thread.
+ */
+final class FleetClient implements Driver {
+    private static final long INTERVAL = 500;
+    private static final long SILENCE = 1_200;
+    private static final long HELLO_LIMIT = 500;
+    private static final long FIRST_BACKOFF = 20;
+    private static final long MOST_BACKOFF = 200;
+    private static final long SETUP_LIMIT = 60_000;
+    private static final long ORIGIN_NANOS = System.nanoTime();
+
+    private final Selector selector;
+    private final List<String> addresses;
+    private final SplittableRandom random;
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private Welcome welcome = Welcome.getDefaultInstance();
+    private @Nullable PlainSocket socket;
+    private ClientFrame.@Nullable Builder pending;
+    private String leader = "";
+    private String hint = "";
+    private boolean isWelcomed;
+    private boolean isIdle;
+    private boolean isLost;
+    private int failures;
+    private int turn;
+    private long sequence;
+    private long confirm;
+    private long leaseFrom;
+    private long silentFrom;
+    private volatile long due;
+
+    FleetClient(Selector selector, List<String> addresses, long seed) {
+        this.selector = selector;
+        this.addresses = addresses;
+        this.random = new SplittableRandom(seed);
+    }
+
+    static long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ORIGIN_NANOS);
+    }
+
+    void awaitSession() {
+        opened.orTimeout(SETUP_LIMIT, TimeUnit.MILLISECONDS).join();
+    }
+
+    boolean isDue(long now) {
+        return due <= now;
+    }
+
+    synchronized void timer() {
+        silentFrom += Math.max(0, millis() - due); // a late timer of the simulation is no silence of the node
+        try {
+            if (checkLost()) {
+                leave(Integer.MAX_VALUE);
+            } else if (socket == null) {
+                connect();
+            } else if (!isWelcomed) {
+                checkAttempt(socket);
+            } else if (millis() - silentFrom >= SILENCE + 2 * confirm) {
+                leave(0);
+            } else {
+                keepAlive(socket);
+            }
+        } catch (IOException e) {
+            broken();
+        }
+    }
+
+    private boolean checkLost() {
+        isLost |= welcome.hasSession() && millis() - leaseFrom >= welcome.getTtlMillis();
+        return isLost;
+    }
+
+    private void connect() throws IOException {
+        List<String> others =
+                addresses.stream().filter(each -> !each.equals(leader)).toList();
+        String address = hint.isEmpty() ? others.get(turn++ % others.size()) : hint;
+        hint = "";
+        socket = new PlainSocket(selector, address, this);
+        due = millis() + (welcome.hasSession() ? HELLO_LIMIT : SETUP_LIMIT);
+    }
+
+    private void checkAttempt(PlainSocket attempt) {
+        long end = attempt.begunAt + welcome.getTtlMillis() / 3;
+        if (isIdle && attempt.isConnected() && !attempt.address.equals(leader) && millis() < end) {
+            due = end;
+        } else {
+            broken();
+        }
+    }
+
+    synchronized ClientFrame.Builder hello() {
+        Hello.Builder hello = Hello.newBuilder()
+                .setVersion(Limits.PROTOCOL_VERSION)
+                .setClientName("simulated")
+                .setAcceptsNotices(true);
+        return ClientFrame.newBuilder().setHello(welcome.hasSession() ? hello.setResume(welcome.getSession()) : hello);
+    }
+
+    /** Sends the time as the nonce, so that the answer contains the start of the lease. */
+    private void keepAlive(PlainSocket to) throws IOException {
+        long now = millis();
+        due = Math.min(now + INTERVAL, silentFrom + SILENCE + 2 * confirm);
+        to.send(ClientFrame.newBuilder()
+                .setKeepAlive(KeepAlive.newBuilder().setNonce(now).setIdle(pending == null)));
+    }
+
+    synchronized void received(PlainSocket from, ServerFrame frame) throws IOException {
+        isLost = checkLost() || frame.hasSessionEnded();
+        long now = millis();
+        if (frame.hasWelcome()) {
+            welcomed(from, frame.getWelcome());
+        } else if (frame.hasKeepAlive()) {
+            int rest = frame.getKeepAlive().getRestMillis();
+            isIdle |= rest > 0;
+            leaseFrom = frame.getKeepAlive().getNonce() + rest;
+            silentFrom = Math.max(now, leaseFrom);
+            due = rest > 0 ? leaseFrom : due;
+        } else if (frame.hasNotice()) {
+            confirm = Math.min(welcome.getTtlMillis() / 5, frame.getNotice().getConfirmMillis());
+            due = isWelcomed ? due : Math.max(due, now + HELLO_LIMIT);
+        } else if (frame.hasResults()) {
+            Result result = frame.getResults().getResults(0);
+            silentFrom = Math.max(now, silentFrom);
+            if (result.getId() == sequence) {
+                pending = null;
+                outcome.complete(result.getOutcome());
+            }
+        } else {
+            hint = frame.getNotLeader().getLeaderAddress();
+            leave(hint.isEmpty() || hint.equals(leader) ? backoff() : 0);
+        }
+    }
+
+    private void welcomed(PlainSocket from, Welcome accepted) throws IOException {
+        leaseFrom = welcome.hasSession() ? leaseFrom : from.begunAt;
+        welcome = accepted;
+        leader = from.address;
+        isWelcomed = true;
+        failures = 0;
+        turn = 0; // the addresses are in the order of the names, so this is the likely successor
+        silentFrom = millis();
+        keepAlive(from);
+        if (pending != null) {
+            from.send(pending);
+        }
+        opened.complete(null);
+    }
+
+    synchronized void broken() {
+        hint = isWelcomed ? leader : "";
+        leave(isWelcomed ? 0 : backoff());
+    }
+
+    private long backoff() {
+        long most = Math.min(MOST_BACKOFF, FIRST_BACKOFF << Math.min(failures++ / 2, 10));
+        return random.nextLong(most / 2, most + 1);
+    }
+
+    private void leave(long delay) {
+        if (socket != null) {
+            socket.close();
+        }
+        socket = null;
+        isWelcomed = false;
+        confirm = 0;
+        leaseFrom = Math.min(leaseFrom, millis());
+        due = millis() + delay;
+        if (delay == 0) {
+            timer();
+        }
+    }
+
+    @Override
+    public Call open(Operation operation, String name) {
+        throw new UnsupportedOperationException(operation + " needs a real client");
+    }
+
+    @Override
+    public void register(String key) {
+        Command.Builder open = Command.newBuilder();
+        open.getOpenBuilder().setName("fleet").getParametersBuilder().getDictBuilder();
+        Command.Builder put = Command.newBuilder();
+        put.getDictBuilder().getBindingBuilder().setTag(session());
+        put.getDictBuilder()
+                .setObject(call(open).getOpened().getObject())
+                .getPutBuilder()
+                .setKey(Value.newBuilder().setText(key))
+                .setValue(Value.newBuilder().setBinary(ByteString.copyFrom(new byte[Operation.VALUE_BYTES])));
+        call(put);
+    }
+
+    private Reply call(Command.Builder command) {
+        Outcome result =
+                send(command).orTimeout(SETUP_LIMIT, TimeUnit.MILLISECONDS).join();
+        if (result.hasRefused()) {
+            throw new IllegalStateException(
+                    "a command was refused: " + result.getRefused().getDetail());
+        }
+        return result.getDone();
+    }
+
+    private synchronized CompletableFuture<Outcome> send(Command.Builder command) {
+        outcome = new CompletableFuture<>();
+        isIdle = false;
+        leaseFrom = Math.min(leaseFrom, millis());
+        silentFrom = millis();
+        due = silentFrom + INTERVAL;
+        Request.Builder request = Request.newBuilder().setCommand(command.setSequence(++sequence));
+        pending = ClientFrame.newBuilder().setRequests(Requests.newBuilder().addRequests(request));
+        try {
+            if (socket != null && isWelcomed) {
+                socket.send(pending);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return outcome;
+    }
+
+    @Override
+    public synchronized long session() {
+        return checkLost() ? 0 : welcome.getSession().getSession();
+    }
+}
