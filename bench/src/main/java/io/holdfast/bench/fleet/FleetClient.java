@@ -104,8 +104,9 @@ final class FleetClient implements Driver {
     }
 
     private void connect() throws IOException {
-        List<String> others =
-                addresses.stream().filter(each -> !each.equals(leader)).toList();
+        List<String> others = addresses.stream()
+                .filter(each -> addresses.size() == 1 || !each.equals(leader))
+                .toList();
         String address = hint.isEmpty() ? others.get(turn++ % others.size()) : hint;
         hint = "";
         socket = new PlainSocket(selector, address, this);

@@ -34,7 +34,8 @@ public final class SimulatedFleet {
         }
     }
 
-    private static void turn(Selector selector, List<FleetClient> clients) throws IOException {
+    /** Runs the timers that are due, and serves the sockets until the next tick. */
+    static void turn(Selector selector, List<FleetClient> clients) throws IOException {
         long now = FleetClient.millis();
         int fired = 0;
         for (FleetClient client : clients) {

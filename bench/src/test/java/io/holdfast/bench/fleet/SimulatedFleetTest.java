@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.bench.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.client.HoldfastClient;
+import io.holdfast.server.config.ConfigReader;
+import io.holdfast.server.config.Endpoint;
+import io.holdfast.server.config.FreePorts;
+import io.holdfast.server.node.LocalNodes;
+import io.holdfast.server.node.Polling;
+import java.io.IOException;
+import java.nio.channels.Selector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+@Timeout(120)
+class SimulatedFleetTest {
+    private static final String YAML = """
+            cluster: fleet
+            disk: {low: 2MiB, critical: 1MiB}
+            sessions: {ttl: 5s}
+            nodes: {n1: {client: %s, raft: %s, http: %s, data: n1}}
+            """;
+
+    @Test
+    void client_hasARealRegistration_andReportsTheLossOfItsSession(@TempDir Path folder) throws Exception {
+        Endpoint address = FreePorts.next();
+        String yaml = YAML.formatted(address, FreePorts.next(), FreePorts.next());
+        try (LocalNodes nodes = new LocalNodes();
+                Selector selector = Selector.open()) {
+            nodes.start(ConfigReader.read(Files.writeString(folder.resolve("holdfast.yaml"), yaml), "n1"));
+            try (HoldfastClient real = HoldfastClient.connect(address.toString())) {
+                var entries = real.dict("fleet", String.class, byte[].class);
+                FleetClient client = new FleetClient(selector, List.of(address.toString()), 1);
+                runUntil(selector, client, () -> client.session() != 0);
+                runUntil(selector, client, CompletableFuture.runAsync(() -> client.register("key"))::isDone);
+                assertThat(entries.keySet()).containsExactly("key");
+
+                assertThat(Polling.within(Duration.ofMinutes(1), entries::isEmpty))
+                        .isTrue(); // without keep-alives
+                assertThat(client.session()).isZero();
+            }
+        }
+    }
+
+    private static void runUntil(Selector selector, FleetClient client, BooleanSupplier isDone) throws IOException {
+        while (!isDone.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+            SimulatedFleet.turn(selector, List.of(client));
+        }
+    }
+}
