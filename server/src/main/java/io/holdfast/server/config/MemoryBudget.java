@@ -22,8 +22,8 @@ public record MemoryBudget(long bytes, boolean isStated) {
     /** Part of a budget that cannot shrink: the JVM, its compiled code, and room for the largest requests. */
     private static final long FIXED_BYTES = 384 * MIB;
 
-    /** Room of the default budget for {@link EncodedRows}: about 250,000 small entries of dicts. */
-    private static final long DEFAULT_ENCODED_BYTES = 32 * MIB;
+    /** Room of the default budget for {@link EncodedRows}: about 650,000 small entries of dicts. */
+    private static final long DEFAULT_ENCODED_BYTES = 80 * MIB;
 
     /** Declares that the heap belongs to one node. Otherwise, as in tests, its size says nothing about the budget. */
     public static void claimHeap() {

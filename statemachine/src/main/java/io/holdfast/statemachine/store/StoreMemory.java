@@ -10,8 +10,14 @@ package io.holdfast.statemachine.store;
 public record StoreMemory(int percent, long encodedBytes) {
     public static final StoreMemory DEFAULT = new StoreMemory(100);
 
+    private static final long MEMTABLE_BYTES = 32L << 20;
+    private static final long BLOCK_CACHE_BYTES = 64L << 20;
+
     /** Upper bound for the parts that are written at once, because entries wait meanwhile. */
     private static final int MAX_WRITTEN_PERCENT = 400;
+
+    /** Share of the default memory that RocksDB leaves to encoded rows, which save far more time for each byte. */
+    private static final int LENT_PERCENT = 25;
 
     /** Creates sizes without encoded rows. */
     public StoreMemory(int percent) {
@@ -57,12 +63,16 @@ public record StoreMemory(int percent, long encodedBytes) {
     }
 
     long memtableBytes() {
-        return written(32L << 20);
+        return written(MEMTABLE_BYTES) - lent(MEMTABLE_BYTES);
     }
 
     /** Returns the size of the cache for blocks, indexes and filters, however large the state is. */
     long blockCacheBytes() {
-        return scaled(64L << 20);
+        return scaled(BLOCK_CACHE_BYTES) - lent(BLOCK_CACHE_BYTES);
+    }
+
+    private long lent(long byDefault) {
+        return encodedBytes == 0 ? 0 : Math.min(byDefault, scaled(byDefault)) * LENT_PERCENT / 100;
     }
 
     private long scaled(long byDefault) {
