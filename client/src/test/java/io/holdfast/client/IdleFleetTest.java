@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,7 @@ class IdleFleetTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final FakeCluster cluster = new FakeCluster(3);
+    private FakeCluster cluster = new FakeCluster(3);
     private HoldfastClient client;
 
     private void rest(int restMillis, int ttlMillis) throws InterruptedException {
@@ -41,9 +42,7 @@ class IdleFleetTest {
         cluster.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void idleClient_waitsForASlowSuccessor_untilItIsUsed(boolean isCall) throws InterruptedException {
+    private void waitForASlowSuccessor() throws InterruptedException {
         rest(LONG_TTL / 3, LONG_TTL);
         await().pollDelay(Duration.ofSeconds(1)).until(() -> true); // only then does a client try its leader again
         int hellos = cluster.hellos();
@@ -51,6 +50,13 @@ class IdleFleetTest {
         cluster.freeze(1);
         cluster.kill(0);
         await().during(Duration.ofSeconds(2)).until(() -> cluster.hellos() == hellos);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void idleClient_waitsForASlowSuccessor_untilItIsUsed(boolean isCall) throws InterruptedException {
+        waitForASlowSuccessor();
+        int hellos = cluster.hellos();
 
         if (isCall) {
             assertThat(client.event("event").isSet()).isFalse();
@@ -58,6 +64,33 @@ class IdleFleetTest {
             await().atMost(PATIENCE)
                     .until(() -> client.state() == ConnectionState.CONNECTED && cluster.hellos() > hellos);
         }
+    }
+
+    @Test
+    void close_endsTheWaitForASlowSuccessor_andReachesTheLeader() throws InterruptedException {
+        waitForASlowSuccessor();
+
+        client.close();
+
+        assertThat(cluster.openSessions()).isZero();
+    }
+
+    /** A long wait at each frozen follower would outlast the TTL. */
+    @Test
+    void idleClient_waitsLongForOneFollowerOnly() throws InterruptedException {
+        cluster.close();
+        cluster = new FakeCluster(6);
+        rest(3_000, 15_000);
+        awaitKeepAlive();
+        long session = client.sessionId();
+        int hellos = cluster.hellos();
+        IntStream.range(1, 5).forEach(cluster::freeze);
+        cluster.lead(5);
+        cluster.kill(0);
+
+        await().atMost(PATIENCE).until(() -> cluster.hellos() > hellos);
+
+        assertThat(client.sessionId()).isEqualTo(session);
     }
 
     @Test
