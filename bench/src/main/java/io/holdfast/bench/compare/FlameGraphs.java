@@ -25,7 +25,11 @@ final class FlameGraphs {
 
     /** Starts the profilers, and returns the process of each role. */
     static Map<String, Long> start(Deployment cluster) throws IOException, InterruptedException {
-        Map<String, Long> processes = processes(cluster);
+        return start(processes(cluster));
+    }
+
+    /** Starts the profilers of these processes, and returns its argument. */
+    static Map<String, Long> start(Map<String, Long> processes) throws IOException {
         for (long process : processes.values()) {
             // Unlike perf events, this timer needs no privileges. The feature names the method that the JIT compiles.
             AsyncProfilerLoader.executeProfiler(

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,6 +63,16 @@ public final class IdleCommand implements Callable<Integer> {
     @Option(names = "--simulated", description = "Replaces Holdfast's clients by a model that needs one thread.")
     private boolean isSimulated;
 
+    @Option(
+            names = "--idle",
+            paramLabel = "TIME",
+            defaultValue = "0s",
+            description = "The time from the start of the clusters to their clients, which end the nodes' warm-up.")
+    private Duration idle = Duration.ZERO;
+
+    @Option(names = "--profile", description = "Writes flame graphs of Holdfast's nodes for each row and failover.")
+    private boolean isProfiled;
+
     private final List<IdleClients> fleets = new ArrayList<>();
 
     @Override
@@ -82,6 +94,7 @@ public final class IdleCommand implements Callable<Integer> {
                 }
                 cluster.start();
             }
+            Thread.sleep(idle.toMillis());
             for (int row = 0; row < sessions.size(); row++) {
                 lost += row(sessions.get(row), warmup.toMillis() / (row == 0 ? 1 : 3));
             }
@@ -106,10 +119,15 @@ public final class IdleCommand implements Callable<Integer> {
         Set<String> opened = new HashSet<>(own.request("sessions"));
         opened.remove("0"); // a client without a session
         Thread.sleep(warmupMillis);
+        Map<String, Long> profiled = startProfile(own.cluster, -1);
         measure(count);
+        stopProfile(own.cluster, profiled, "idle-" + count);
         if (killsLeader) {
-            own.cluster.kill(own.cluster.leader());
+            int leader = own.cluster.leader();
+            profiled = startProfile(own.cluster, leader);
+            own.cluster.kill(leader);
             Thread.sleep(FAILOVER_MILLIS);
+            stopProfile(own.cluster, profiled, "failover-" + count);
         }
         long lost = count
                 - own.request("sessions").stream().filter(opened::contains).count();
@@ -121,6 +139,21 @@ public final class IdleCommand implements Callable<Integer> {
                 Usage.peakMebibytes(own.cluster.pid(own.cluster.leader())));
         own.cluster.start();
         return lost;
+    }
+
+    /** Starts the profilers, if any, and returns their processes. A negative number omits no node. */
+    private Map<String, Long> startProfile(Deployment cluster, int omittedNode) throws IOException {
+        Map<String, Long> nodes = new TreeMap<>();
+        for (int node = 0; isProfiled && node < cluster.product.nodes; node++) {
+            if (node != omittedNode) {
+                nodes.put("node-" + node, cluster.pid(node));
+            }
+        }
+        return FlameGraphs.start(nodes);
+    }
+
+    private static void stopProfile(Deployment cluster, Map<String, Long> nodes, String name) throws IOException {
+        FlameGraphs.stop(cluster, nodes, name).values().forEach(page -> System.out.println("Profile: " + page));
     }
 
     private void measure(int count) throws IOException, InterruptedException {
