@@ -19,6 +19,9 @@ public final class EncodedRows {
     /** Reads of the store for each further shard. So a small state takes little memory, and no entry allocates much. */
     private static final int READS_PER_SHARD = 512;
 
+    /** New rows for each further shard. A row that is written before its shard exists costs a read later. */
+    private static final int NEW_ROWS_PER_SHARD = 2_048;
+
     private final List<RowRing> shards = new ArrayList<>();
     private final int count;
     private final int shardBytes;
@@ -28,6 +31,7 @@ public final class EncodedRows {
 
     private boolean mayGrow = true;
     private long reads;
+    private long newRows;
 
     /** Creates a cache of at most that size, which may be 0. */
     public EncodedRows(long bytes) {
@@ -53,17 +57,23 @@ public final class EncodedRows {
     /** Adds a row that {@link #get} has not found, and that was read from the store. */
     void add(Key key, byte[] value) {
         isRead[key.table()] = true;
-        if (++reads % READS_PER_SHARD == 0 && shards.size() < count && mayGrow) {
+        if (++reads % READS_PER_SHARD == 0) {
+            grow();
+        }
+        RowRing shard = shardOf(key);
+        if (shard != null) {
+            shard.add(key, value);
+        }
+    }
+
+    private void grow() {
+        if (shards.size() < count && mayGrow) {
             try {
                 shards.add(new RowRing(shardBytes));
             } catch (OutOfMemoryError e) { // the direct memory is at its limit
                 mayGrow = false;
                 shards.clear();
             }
-        }
-        RowRing shard = shardOf(key);
-        if (shard != null) {
-            shard.add(key, value);
         }
     }
 
@@ -74,8 +84,14 @@ public final class EncodedRows {
 
     /** Applies a change of the store. A row that the cache lacks is added if rows of its table are read again. */
     void update(Store.Change change) {
+        if (!isRead[change.key.table()]) {
+            return;
+        }
+        if (change.isNew() && change.is(Buffering.CACHED) && ++newRows % NEW_ROWS_PER_SHARD == 0) {
+            grow();
+        }
         RowRing shard = shardOf(change.key);
-        if (shard == null || !isRead[change.key.table()] || shard.update(change) || !change.is(Buffering.CACHED)) {
+        if (shard == null || shard.update(change) || !change.is(Buffering.CACHED)) {
             return;
         }
         byte[] value = change.value();

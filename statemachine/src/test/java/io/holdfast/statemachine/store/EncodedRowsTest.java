@@ -62,6 +62,19 @@ class EncodedRowsTest {
         assertThat(cache.get(ofOther.key)).isNull();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writtenRows_enlargeTheCache_onlyIfTheyAreNew(boolean isNew) {
+        EncodedRows cache = new EncodedRows(4 << 20);
+        cache.add(Key.of((byte) 1, 0), new byte[1]);
+
+        for (int i = 1; i <= 5_000; i++) {
+            cache.update(new Store.Change(Key.of((byte) 1, i), Tables.SESSIONS, null, new byte[1], isNew));
+        }
+
+        assertThat(cache.get(Key.of((byte) 1, 5_000))).isEqualTo(isNew ? new byte[1] : null);
+    }
+
     @Test
     void rowThatGrowsByAByte_evictsNoOther() {
         RowRing ring = new RowRing(2 << 10);
