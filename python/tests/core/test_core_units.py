@@ -225,6 +225,19 @@ def test_search_prefers_a_relay_after_a_balancer_has_led_to_an_unreachable_leade
     assert search.next(1) == Route("n1:1", "lb:1")
 
 
+@pytest.mark.parametrize("route", [Route("lb:1"), Route("n1:1", "lb:1")])
+@pytest.mark.parametrize("was_silent", [False, True])
+def test_search_repeats_one_slow_attempt_behind_a_balancer_unless_the_leader_was_silent(route, was_silent):
+    search = Search(("lb:1",))
+    search.welcomed(route, pb.Welcome(node="n1", members=[pb.Member(node="n1", address="n1:1")]), 0)
+    if was_silent:
+        search.suspect(route, 0)
+    for _ in range(1 if was_silent else 2):
+        assert search.next(2) == route
+        assert search.times_out(route, 4, True, 0)
+    assert search.next(2) != route
+
+
 def test_search_tries_the_likely_successor_first_and_waits_only_for_followers():
     members = [pb.Member(node=node, address=node + ":1") for node in ("n3", "n2", "n1")]
     search = Search(("n3:1", "n2:1", "n1:1", "lb:1"))

@@ -36,6 +36,8 @@ class Search:
         self._suspect = ("", 0.0)
         self._relays = False
         self._repeat: tuple[Route, int] | None = None
+        self._trusted: Route | None = None
+        """Route of the last Welcome, until it is silent or has had a second attempt after a timeout."""
         self._random = random.SystemRandom()  # leaves the program's generator alone
 
     def routes(self) -> list[Route]:
@@ -57,6 +59,9 @@ class Search:
             return None
         repeat, self._repeat = self._repeat, None
         if repeat and repeat[1] == self.timeouts:  # a balancer may have chosen a dead node, and now chooses another
+            return repeat[0]
+        if repeat and repeat[0] == self._trusted:  # a search of unreachable members would outlast the grace period
+            self._trusted = None
             return repeat[0]
         while self._plan:
             route = self._plan.pop(0)
@@ -116,6 +121,7 @@ class Search:
         has_failed = Route(self.members.get(welcome.node, "")) in self.results
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self.leader, self._relays, self._repeat = route, welcome.relays, None
+        self._trusted = route
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
         is_direct = route == Route(self.members.get(welcome.node, ""))
         # With equal logs, the smallest peer id is elected.
@@ -129,6 +135,7 @@ class Search:
 
     def suspect(self, route: Route, now: float) -> None:
         """Avoids a leader that does not answer, while the others may still name it."""
+        self._trusted = None
         if len(self.members) > 1 and route.address in self.members.values():
             self._suspect = (route.address, now + _SUSPECT_SECONDS)
 

@@ -50,6 +50,9 @@ final class LeaderCandidates {
     /** The hint of the current attempt. */
     private @Nullable Hint followed;
 
+    /** Route that gets a second attempt at once. */
+    private @Nullable Route repeated;
+
     private @Nullable Long unprovenAfter;
     private long attemptAt;
     private int turn;
@@ -121,7 +124,10 @@ final class LeaderCandidates {
     void suspect(Route route, long now) {
         suspectUntil.values().removeIf(until -> now - until >= 0);
         suspectUntil.put(route, now + SUSPECT_NANOS);
-        if (hint != null && hint.route().equals(route)) {
+        if (route.equals(repeated)) {
+            repeated = null;
+            hint(route);
+        } else if (hint != null && hint.route().equals(route)) {
             hint = null;
         }
     }
@@ -159,6 +165,7 @@ final class LeaderCandidates {
         suspectUntil.remove(route);
         unreachable.clear();
         unprovenAfter = null;
+        repeated = null;
     }
 
     /** Records the end of the connection to the leader. */
@@ -170,10 +177,14 @@ final class LeaderCandidates {
         }
     }
 
-    /** Tries the same leader again after its connection has ended early. A search behind a balancer is slow. */
-    void endedEarly() {
+    /**
+     * Tries the same leader twice after its connection has broken. Behind a balancer, one slow attempt and a search of
+     * unproven addresses would outlast the grace period.
+     */
+    void broken() {
         if (routes().isIndirect()) {
-            hint(routes().toLeader());
+            repeated = routes().toLeader();
+            hint(repeated);
         }
     }
 

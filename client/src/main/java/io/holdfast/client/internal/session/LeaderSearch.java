@@ -252,12 +252,13 @@ final class LeaderSearch {
             backoff.reset();
         }
         if (welcomed && lived) {
+            candidates.broken();
             againFromHere("It broke");
         } else {
             boolean wasWelcomed = welcomed;
             leaveSuspect("It broke");
             if (wasWelcomed) {
-                candidates.endedEarly();
+                candidates.broken();
             }
             seekLater();
         }

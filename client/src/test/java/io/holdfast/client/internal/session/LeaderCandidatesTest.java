@@ -148,9 +148,23 @@ class LeaderCandidatesTest {
         outside.suspect(BALANCER, now);
         outside.disconnected(now);
 
-        outside.endedEarly();
+        outside.broken();
 
         assertThat(outside.next(now)).isEqualTo(new Route("n3:1", "lb:1"));
+    }
+
+    @Test
+    void leaderBehindABalancer_getsExactlyTwoAttempts_afterItsConnectionHasBroken() {
+        Route relayed = new Route("n3:1", "lb:1");
+        for (Route session : List.of(BALANCER, relayed)) {
+            outside.welcomed(session, welcome("n3"));
+            outside.disconnected(now);
+
+            outside.broken();
+
+            assertThat(List.of(fail(SILENT), fail(SILENT))).containsOnly(relayed);
+            assertThat(outside.next(now)).isNotEqualTo(relayed);
+        }
     }
 
     @Test
