@@ -50,7 +50,7 @@ final class LeaderCandidates {
     /** The hint of the current attempt. */
     private @Nullable Hint followed;
 
-    /** Route that gets a second attempt at once. */
+    /** Route that gets a second attempt before any other route. */
     private @Nullable Route repeated;
 
     private @Nullable Long unprovenAfter;
@@ -178,14 +178,13 @@ final class LeaderCandidates {
     }
 
     /**
-     * Tries the same leader twice after its connection has broken. Behind a balancer, one slow attempt and a search of
+     * Tries the last leader next. Behind a balancer it gets two attempts, because one slow attempt and a search of
      * unproven addresses would outlast the grace period.
      */
-    void broken() {
-        if (routes().isIndirect()) {
-            repeated = routes().toLeader();
-            hint(repeated);
-        }
+    void returnToLeader() {
+        Route leader = routes().toLeader();
+        hint(leader);
+        repeated = routes().isIndirect() ? leader : null;
     }
 
     ClusterRoutes routes() {

@@ -252,13 +252,12 @@ final class LeaderSearch {
             backoff.reset();
         }
         if (welcomed && lived) {
-            candidates.broken();
             againFromHere("It broke");
         } else {
             boolean wasWelcomed = welcomed;
             leaveSuspect("It broke");
-            if (wasWelcomed) {
-                candidates.broken();
+            if (wasWelcomed && routes().isIndirect()) {
+                candidates.returnToLeader();
             }
             seekLater();
         }
@@ -267,8 +266,10 @@ final class LeaderSearch {
     /** Replaces the connection by a new one to the same node. */
     void againFromHere(String why) {
         Connection left = connection;
-        if (left != null) {
-            candidates.hint(welcomed ? routes().toLeader() : left.route());
+        if (welcomed) {
+            candidates.returnToLeader();
+        } else if (left != null) {
+            candidates.hint(left.route());
         }
         leave(why);
         seekAfter(0);
@@ -279,7 +280,7 @@ final class LeaderSearch {
         if (lived) {
             backoff.reset();
         }
-        candidates.hint(routes().toLeader());
+        candidates.returnToLeader();
         leave("It ended the stream");
         seekLater();
     }

@@ -148,7 +148,7 @@ class LeaderCandidatesTest {
         outside.suspect(BALANCER, now);
         outside.disconnected(now);
 
-        outside.broken();
+        outside.returnToLeader();
 
         assertThat(outside.next(now)).isEqualTo(new Route("n3:1", "lb:1"));
     }
@@ -160,7 +160,7 @@ class LeaderCandidatesTest {
             outside.welcomed(session, welcome("n3"));
             outside.disconnected(now);
 
-            outside.broken();
+            outside.returnToLeader();
 
             assertThat(List.of(fail(SILENT), fail(SILENT))).containsOnly(relayed);
             assertThat(outside.next(now)).isNotEqualTo(relayed);
