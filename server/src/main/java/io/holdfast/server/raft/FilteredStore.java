@@ -92,16 +92,28 @@ final class FilteredStore extends WatchedStore {
     @Override
     public synchronized void write(List<Change> changes) {
         if (!tables.isEmpty()) {
-            changes.forEach(change -> add(change.key()));
+            long[] hashes = new long[changes.size()];
+            int count = 0;
+            for (Change change : changes) {
+                byte[] key = change.key();
+                if (tables.get(table(key))) {
+                    hashes[count++] = hash(key);
+                }
+            }
+            for (int i = 0; i < count; i++) { // in a loop of their own, the cache misses overlap
+                add(hashes[i]);
+            }
         }
         super.write(changes);
     }
 
     private synchronized void add(byte[] key) {
-        if (tables.get(table(key))) {
-            long hash = hash(key);
-            words.putLong(offset(hash), words.getLong(offset(hash)) | bits(hash));
-        }
+        add(hash(key));
+    }
+
+    private void add(long hash) {
+        int at = offset(hash);
+        words.putLong(at, words.getLong(at) | bits(hash));
     }
 
     private synchronized void missed(int table) {

@@ -52,6 +52,11 @@ final class DictEditor {
 
     private DictRow dict;
 
+    /** Latest result of {@link #entryKey}. Most commands read an entry, and then write it. */
+    private @Nullable EntryKey latest;
+
+    private record EntryKey(long contents, Value key, Key row) {}
+
     DictEditor(ApplyContext context, ObjectId object, DictRow dict) {
         this(context, DictTables.DICTS, object, dict);
     }
@@ -365,8 +370,12 @@ final class DictEditor {
         context.rows().upsert(heads, heads.key(object.value()), row);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a comparison of the contents would cost as much as it saves
     private Key entryKey(Value key) {
-        return DictKeys.entry(dict, key);
+        if (latest == null || latest.key != key || latest.contents != dict.getContents()) {
+            latest = new EntryKey(dict.getContents(), key, DictKeys.entry(dict, key));
+        }
+        return latest.row;
     }
 
     private static Key expiryKey(long contents, DictEntryRow entry) {

@@ -132,7 +132,11 @@ public final class BufferedStore implements Store {
 
     private synchronized @Nullable Change buffered(Key key) {
         Change item = hasItems[key.table()] ? items.get(key) : null;
-        return item != null ? item : buffer.get(key);
+        return item != null ? item : inBuffer(key);
+    }
+
+    private @Nullable Change inBuffer(Key key) {
+        return counts[key.table()] == 0 ? null : buffer.get(key);
     }
 
     @Override
@@ -187,7 +191,7 @@ public final class BufferedStore implements Store {
     }
 
     private void addItem(Change change) {
-        if (change.isNew() && change.row != null && !buffer.containsKey(change.key)) {
+        if (change.isNew() && change.row != null && inBuffer(change.key) == null) {
             items.put(change.key, change);
             itemBytes += ITEM_OVERHEAD_BYTES + change.weight();
             long order = Math.max(0, change.key.number(1) - KEPT_ITEMS);
@@ -199,7 +203,11 @@ public final class BufferedStore implements Store {
         }
         Change before = items.remove(change.key);
         itemBytes -= before == null ? 0 : ITEM_OVERHEAD_BYTES + before.weight();
-        add(before == null ? change : change.after(before));
+        if (before == null) {
+            add(change);
+        } else if (!change.isRemoval()) { // the other store never had the item
+            add(change.after(before));
+        }
     }
 
     /** Moves the oldest items to the buffer. */

@@ -36,6 +36,9 @@ final class RowCache {
     /** Latest rows that were too heavy for the cache, such as a waiter with a large value and its neighbor. */
     private final @Nullable Visitor[] heavy = new Visitor[2];
 
+    /** Number of rows of each table. Outcomes are rarely here, and a search of the map misses the processor's cache. */
+    private final int[] counts = new int[256];
+
     private final Map<Key, Entry> rows = new LinkedHashMap<>();
     private final Map<Long, Share> shares = new TreeMap<>();
     private final NavigableSet<Share> bySize =
@@ -99,7 +102,7 @@ final class RowCache {
 
     @Nullable
     MessageLite get(Key key) {
-        Entry entry = rows.get(key);
+        Entry entry = counts[key.table()] == 0 ? null : rows.get(key);
         if (entry == null) {
             Visitor visitor = visitor(key);
             return visitor == null ? heavyRow(key) : visitor.row;
@@ -162,7 +165,9 @@ final class RowCache {
 
     void remove(Key key) {
         removeVisitor(key);
-        forget(rows.remove(key));
+        if (counts[key.table()] > 0) {
+            forget(rows.remove(key));
+        }
     }
 
     private boolean isTooHeavy(long rowWeight) {
@@ -205,6 +210,7 @@ final class RowCache {
         Share share = entry.share;
         bySize.remove(share);
         share.rows += sign;
+        counts[entry.key.table()] += sign;
         share.weight += sign * entry.weight;
         weight += sign * entry.weight;
         if (share.rows == 0) {

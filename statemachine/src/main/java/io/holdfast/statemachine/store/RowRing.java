@@ -32,8 +32,8 @@ final class RowRing {
 
     /** Allocates that many bytes; at least 2 KiB. */
     RowRing(int bytes) {
-        memory = ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
-        buckets = bytes / BYTES_PER_BUCKET;
+        memory = ByteBuffer.allocateDirect(bytes).alignedSlice(BUCKET_BYTES).order(ByteOrder.nativeOrder());
+        buckets = (bytes - BUCKET_BYTES) / BYTES_PER_BUCKET; // the same for any alignment
         ringBytes = buckets * (BYTES_PER_BUCKET - BUCKET_BYTES);
         clear();
     }
