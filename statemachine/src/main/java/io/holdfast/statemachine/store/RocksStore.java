@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -66,6 +69,12 @@ public final class RocksStore implements Store {
     /** Bytes after which {@link #getSome} reads no further rows. */
     private static final long SOME_BYTES = 1L << 20;
 
+    /**
+     * Calls of {@link #getSome} for each one that fills the cache. Their blocks are rarely read again, and would evict
+     * others. Indexes, filters and popular blocks still enter it soon.
+     */
+    static final int READS_PER_FILL = 16;
+
     private static final int FILES_OF_A_CHECKPOINT = 16;
     /** Upper bound on the header of a write batch, and on that of each of its records. */
     private static final int BATCH_OVERHEAD_BYTES = 12;
@@ -80,15 +89,18 @@ public final class RocksStore implements Store {
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions readOptions = new ReadOptions();
     private final ReadOptions someOptions = new ReadOptions().setValueSizeSoftLimit(SOME_BYTES);
+    private final ReadOptions someUncached = new ReadOptions(someOptions).setFillCache(false);
     private final RocksDB db;
     private final Path files;
     /** True if rows may have been removed since the last complete compaction. */
     private volatile boolean hasGarbage = true;
 
+    private long someReads;
+
     private RocksStore(Path folder, StoreMemory memory) throws RocksDBException {
         blockCache = new LRUCache(memory.blockCacheBytes(), BLOCK_CACHE_SHARD_BITS, false, PROTECTED_SHARE);
         files = folder;
-        options = new Options()
+        options = withInsertHints()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
                 .setWriteBufferSize(memory.memtableBytes())
@@ -121,6 +133,16 @@ public final class RocksStore implements Store {
         db = RocksDB.open(options, folder.toString());
     }
 
+    /** Returns options with which a memtable searches from the previous key of the same table. Writes are sorted. */
+    private static Options withInsertHints() {
+        Properties named = new Properties(); // the option has no setter
+        named.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.CappedPrefix.1");
+        try (DBOptions database = new DBOptions();
+                ColumnFamilyOptions family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named)) {
+            return new Options(database, family);
+        }
+    }
+
     /** Opens the store in a folder, or creates a new one there. */
     public static RocksStore open(Path folder) {
         return open(folder, StoreMemory.DEFAULT);
@@ -151,9 +173,10 @@ public final class RocksStore implements Store {
 
     @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
+        ReadOptions how = ++someReads % READS_PER_FILL == 0 ? someOptions : someUncached;
         try {
             List<byte[]> values =
-                    db.multiGetAsList(someOptions, keys.stream().map(Key::bytes).toList());
+                    db.multiGetAsList(how, keys.stream().map(Key::bytes).toList());
             Map<Key, byte[]> found = new LinkedHashMap<>(2 * keys.size());
             for (int i = 0; i < keys.size(); i++) {
                 if (values.get(i) != null) { // null also stands for an error, which get reports
@@ -288,6 +311,7 @@ public final class RocksStore implements Store {
         db.close();
         readOptions.close();
         someOptions.close();
+        someUncached.close();
         writeOptions.close();
         options.close();
         bloomFilter.close();

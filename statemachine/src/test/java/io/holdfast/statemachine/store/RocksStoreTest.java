@@ -84,6 +84,31 @@ class RocksStoreTest extends StoreContract {
     }
 
     @Test
+    void getSome_fillsTheBlockCache_onlyAfterRepeatedCalls() {
+        List<Key> keys =
+                IntStream.range(0, 200).mapToObj(i -> Key.of((byte) 1, i)).toList();
+        try (Store cold = newOther()) {
+            cold.write(keys.stream()
+                    .map(key -> new Store.Change(key.bytes(), new byte[4_000]))
+                    .toList());
+            cold.checkpoint(folder.resolve("flushed"));
+            for (int i = 1; i < RocksStore.READS_PER_FILL; i++) {
+                assertThat(cold.getSome(keys)).hasSize(200);
+            }
+            long before = cold.statistics().memoryBytes();
+            assertThat(cold.getSome(keys)).hasSize(200);
+            assertThat(cold.statistics().memoryBytes() - before).isGreaterThan(200 * 4_000);
+        }
+    }
+
+    @Test
+    void memtables_haveInsertHints() throws IOException {
+        RocksStore.open(folder.resolve("hinted")).close();
+        assertThat(Files.readString(folder.resolve("hinted/LOG")))
+                .contains("memtable_insert_with_hint_prefix_extractor: rocksdb.CappedPrefix");
+    }
+
+    @Test
     void checkpointOfACheckpoint_isPossible() {
         Path first = folder.resolve("first");
         Path second = folder.resolve("second");
