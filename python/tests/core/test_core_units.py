@@ -238,6 +238,33 @@ def test_search_repeats_one_slow_attempt_behind_a_balancer_unless_the_leader_was
     assert search.next(2) != route
 
 
+def seconds_to_return(session, target, stalls, are_members_reachable=False):
+    """Returns the time from a cut until the search reaches n2. The balancer stalls, and then leads to the target."""
+    members = [pb.Member(node=node, address=node + ":1") for node in ("n1", "n2", "n3")]
+    search, now = Search(("lb:1",)), 0.0
+    search.welcomed(session, pb.Welcome(node="n2", members=members, relays=True), -1)
+    while route := search.next(now):
+        stalls -= route.entry == "lb:1"
+        if stalls >= 0 if route.entry == "lb:1" else not are_members_reachable:
+            now += next(step / 100 for step in range(400) if search.times_out(route, step / 100, True, 0))
+        elif (target if route == Route("lb:1") else route.address) == "n2:1":
+            return now
+        else:
+            search.redirected(route, pb.NotLeader(leader_address="n2:1", members=members, relays=True))
+    return float("inf")
+
+
+@pytest.mark.parametrize("session", [Route("lb:1"), Route("n2:1", "lb:1")])
+@pytest.mark.parametrize("target", ["n1:1", "n2:1"])
+@pytest.mark.parametrize(("stalls", "seconds"), [(0, 0), (1, 0.6), (2, 1.8)])
+def test_search_returns_within_the_grace_period_through_a_balancer_that_stalls(session, target, stalls, seconds):
+    assert seconds_to_return(session, target, stalls) <= seconds
+
+
+def test_search_returns_within_the_grace_period_past_a_frozen_balancer():
+    assert seconds_to_return(Route("lb:1"), "n2:1", 99, are_members_reachable=True) < 1.6
+
+
 def test_search_tries_the_likely_successor_first_and_waits_only_for_followers():
     members = [pb.Member(node=node, address=node + ":1") for node in ("n3", "n2", "n1")]
     search = Search(("n3:1", "n2:1", "n1:1", "lb:1"))

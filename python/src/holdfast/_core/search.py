@@ -10,6 +10,8 @@ from holdfast._core import pb
 from holdfast._core.wire import Route
 
 _SUSPECT_SECONDS = 1.0
+_DETOUR_SECONDS = 0.2
+"""Limit for an address that never answered, while the grace period may run. Two slow attempts leave 0.5 s of it."""
 
 
 class Search:
@@ -38,6 +40,9 @@ class Search:
         self._repeat: tuple[Route, int] | None = None
         self._trusted: Route | None = None
         """Route of the last Welcome, until it is silent or has had a second attempt after a timeout."""
+        self._fallback: Route | None = None
+        """The same route if it is indirect, until it has had one more attempt after an address that never answered."""
+        self._leader_address = ""
         self._random = random.SystemRandom()  # leaves the program's generator alone
 
     def routes(self) -> list[Route]:
@@ -86,6 +91,11 @@ class Search:
         session waits longer for a follower of its last leader, once for each report of a new leader. It does so only
         if that leader is gone, because the grace period may run otherwise.
         """
+        is_detour = route.entry not in self._reached and route.entry not in self._endpoints
+        if self._fallback and self.timeouts and is_detour and seconds > _DETOUR_SECONDS:
+            self._plan.insert(0, self._fallback)
+            self._tried, self._fallback = set(), None
+            return True
         longer = idle_ttl / 3 if self._is_leader_gone and not self._has_waited and route in self._followers else 0
         if seconds <= max(longer, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
             return False
@@ -110,7 +120,8 @@ class Search:
         if (address := answer.leader_address) and Route(address, source.entry) not in self._skipped:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:
-                prefers_relay = self._is_outside or (self.leader and self.leader.relay)
+                is_return = address == self._leader_address  # the grace period runs
+                prefers_relay = self._is_outside or is_return or (self.leader and self.leader.relay)
                 routes.insert(0 if prefers_relay else 1, Route(address, source.entry))
             self._plan[:0] = routes
 
@@ -118,12 +129,14 @@ class Search:
         self.learn(welcome.members)
         self._reached.add(route.entry)
         # A balancer may have led to the leader by chance, after its own address had failed.
-        has_failed = Route(self.members.get(welcome.node, "")) in self.results
+        self._leader_address = self.members.get(welcome.node, "")
+        has_failed = Route(self._leader_address) in self.results
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self.leader, self._relays, self._repeat = route, welcome.relays, None
         self._trusted = route
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
-        is_direct = route == Route(self.members.get(welcome.node, ""))
+        is_direct = route == Route(self._leader_address)
+        self._fallback = None if is_direct else route
         # With equal logs, the smallest peer id is elected.
         followers = sorted((node + "~", address) for node, address in self.members.items() if node != welcome.node)
         self._followers = [Route(address) for _, address in followers if is_direct]
@@ -135,7 +148,7 @@ class Search:
 
     def suspect(self, route: Route, now: float) -> None:
         """Avoids a leader that does not answer, while the others may still name it."""
-        self._trusted = None
+        self._trusted = self._fallback = None
         if len(self.members) > 1 and route.address in self.members.values():
             self._suspect = (route.address, now + _SUSPECT_SECONDS)
 

@@ -31,7 +31,7 @@ final class Balancer implements AutoCloseable {
             this.client = client;
         }
 
-        private void close() {
+        void close() {
             try {
                 client.close();
                 node.close();

@@ -18,8 +18,10 @@ import io.holdfast.server.tls.TrialCertificates;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -179,6 +181,48 @@ class OneAddressIT {
             await(() -> !event.isSetStale().value());
             held.release();
         }
+    }
+
+    @Test
+    void slowAttemptAfterACut_isRepeated_beforeAnyUnreachableAddress() throws Exception {
+        int leader = port(leader());
+        balancer.choose(() -> leader);
+        try (ServerSocket stalled = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                HoldfastClient client = connect()) {
+            var held = client.lock("stalled").acquire();
+            Balancer.Link session = bothLinks().get(0);
+            AtomicInteger attempts = new AtomicInteger();
+            AtomicInteger detours = new AtomicInteger(-1);
+            balancer.choose(() -> {
+                int attempt = attempts.incrementAndGet();
+                if (attempt <= 2) {
+                    detours.set(takeSilentConnections());
+                }
+                return attempt == 1 ? stalled.getLocalPort() : leader;
+            });
+            session.close();
+            held.release();
+            assertThat(attempts).hasValueGreaterThan(1);
+            assertThat(detours).hasValue(0);
+        }
+    }
+
+    /** Returns the number of connections to the advertised addresses since the last call. */
+    private int takeSilentConnections() {
+        int count = 0;
+        for (ServerSocket socket : silent) {
+            try {
+                socket.setSoTimeout(1);
+                for (; ; count++) { // the backlog bounds them
+                    socket.accept().close();
+                }
+            } catch (SocketTimeoutException e) {
+                // No connection is left.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return count;
     }
 
     @Test

@@ -53,6 +53,9 @@ final class LeaderCandidates {
     /** Route that gets a second attempt before any other route. */
     private @Nullable Route repeated;
 
+    /** Route that gets one more attempt after an unproven address has failed too. */
+    private @Nullable Route fallback;
+
     private @Nullable Long unprovenAfter;
     private long attemptAt;
     private int turn;
@@ -143,6 +146,9 @@ final class LeaderCandidates {
         Route source = followed == null ? null : followed.source();
         if (source != null && unreachable.put(route.address(), now) == null) {
             hint(Route.direct(source.entry())); // if it still reports that leader, it can relay the connection
+        } else if (source == null && fallback != null && !isProven(route.address())) {
+            hint(fallback);
+            fallback = null;
         }
     }
 
@@ -166,6 +172,7 @@ final class LeaderCandidates {
         unreachable.clear();
         unprovenAfter = null;
         repeated = null;
+        fallback = null;
     }
 
     /** Records the end of the connection to the leader. */
@@ -179,12 +186,13 @@ final class LeaderCandidates {
 
     /**
      * Tries the last leader next. Behind a balancer it gets two attempts, because one slow attempt and a search of
-     * unproven addresses would outlast the grace period.
+     * unproven addresses would outlast the grace period. A third follows the first of those addresses.
      */
     void returnToLeader() {
         Route leader = routes().toLeader();
         hint(leader);
         repeated = routes().isIndirect() ? leader : null;
+        fallback = repeated;
     }
 
     ClusterRoutes routes() {

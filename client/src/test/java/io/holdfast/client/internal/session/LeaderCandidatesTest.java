@@ -154,7 +154,7 @@ class LeaderCandidatesTest {
     }
 
     @Test
-    void leaderBehindABalancer_getsExactlyTwoAttempts_afterItsConnectionHasBroken() {
+    void leaderBehindABalancer_getsTwoAttemptsInARow_afterItsConnectionHasBroken() {
         Route relayed = new Route("n3:1", "lb:1");
         for (Route session : List.of(BALANCER, relayed)) {
             outside.welcomed(session, welcome("n3"));
@@ -165,6 +165,18 @@ class LeaderCandidatesTest {
             assertThat(List.of(fail(SILENT), fail(SILENT))).containsOnly(relayed);
             assertThat(outside.next(now)).isNotEqualTo(relayed);
         }
+    }
+
+    @Test
+    void leaderBehindABalancer_getsAThirdAttempt_afterOneUnprovenAddress() {
+        Route relayed = new Route("n3:1", "lb:1");
+        outside.welcomed(outside.next(now), welcome("n3"));
+        outside.disconnected(now);
+        outside.returnToLeader();
+
+        assertThat(List.of(fail(SILENT), fail(SILENT), fail(SILENT), fail(SILENT)))
+                .containsExactly(relayed, relayed, Route.direct("n1:1"), relayed);
+        assertThat(List.of(fail(SILENT), fail(SILENT), fail(SILENT))).doesNotContain(relayed);
     }
 
     @Test
