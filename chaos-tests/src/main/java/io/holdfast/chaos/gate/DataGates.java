@@ -42,7 +42,15 @@ final class DataGates implements Gates {
                     "queue-order",
                     "queue",
                     "",
-                    inStateMachine(QUEUE, "insert(row.getLastOrder(), ", "insert((row.getLastOrder() + 1) ^ 1, ")),
+                    // A swap leaves no gap in the orders. A gap would fail all takes before the rule has a history.
+                    inStateMachine(QUEUE, "void insert(long order, QueueItemRow item) {", """
+                    void insert(long order, QueueItemRow item) {
+                        QueueItemRow before = context.rows().get(QueueTables.QUEUE_ITEMS, itemKey(order - 1));
+                        if (before != null) {
+                            context.rows().upsert(QueueTables.QUEUE_ITEMS, itemKey(order - 1), item);
+                            item = before;
+                        }
+                    """)),
             new RedGate(
                     "queue-bound-exceeded",
                     "queue-bound",

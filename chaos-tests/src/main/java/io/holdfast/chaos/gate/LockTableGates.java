@@ -14,10 +14,14 @@ final class LockTableGates implements Gates {
                     "mutual-exclusion",
                     "lock-table",
                     "",
-                    inStateMachine(
-                            "lock/LockTableMachine.java",
-                            "if (id != 0) { ObjectId lock",
-                            "if (id != 0 && !command.getAcquire().hasTimeoutNanos()) { ObjectId lock")),
+                    // The rows stay intact. Otherwise waiters hang, and the run ends before two holds overlap.
+                    inStateMachine("lock/LockTableMachine.java", "ObjectId lock = new ObjectId(id);", """
+                    ObjectId lock = new ObjectId(id);
+                    if (command.getAcquire().hasTimeoutNanos()) {
+                        LockRow held = LockOwnership.require(context.rows(), lock);
+                        return LockOwnership.acquired(context, lock, held, context.revision());
+                    }
+                    """)),
             new RedGate(
                     "lease-ends-early",
                     "lease-end",
