@@ -258,11 +258,29 @@ def seconds_to_return(session, target, stalls, are_members_reachable=False):
 @pytest.mark.parametrize("target", ["n1:1", "n2:1"])
 @pytest.mark.parametrize(("stalls", "seconds"), [(0, 0), (1, 0.6), (2, 1.8)])
 def test_search_returns_within_the_grace_period_through_a_balancer_that_stalls(session, target, stalls, seconds):
-    assert seconds_to_return(session, target, stalls) <= seconds
+    tries_directly = not stalls and not session.relay and target != "n2:1"
+    assert seconds_to_return(session, target, stalls) <= (0.6 if tries_directly else seconds)
 
 
 def test_search_returns_within_the_grace_period_past_a_frozen_balancer():
     assert seconds_to_return(Route("lb:1"), "n2:1", 99, are_members_reachable=True) < 1.6
+
+
+@pytest.mark.parametrize("was_slow", [False, True])
+def test_search_keeps_the_direct_routes_after_a_cut_unless_they_have_failed(was_slow):
+    members = [pb.Member(node=node, address=node + ":1") for node in ("n1", "n2")]
+    welcome = pb.Welcome(node="n2", members=members, relays=True)
+    balancer, search = Route("lb:1"), Search(("lb:1",))
+    search.welcomed(balancer, welcome, 0)
+    assert search.times_out(search.next(1), int(was_slow), True, 0) == was_slow
+    search.redirected(balancer, pb.NotLeader(leader_address="n2:1", relays=True))
+    route = search.next(2)
+    assert bool(route.relay) == was_slow
+    search.welcomed(route, welcome, 2)
+
+    assert Route("n1:1") in search.routes()
+    search.redirected(balancer, pb.NotLeader(leader_address="n1:1", relays=True))
+    assert search.next(3) == Route("n1:1")
 
 
 def test_search_tries_the_likely_successor_first_and_waits_only_for_followers():

@@ -31,6 +31,8 @@ class Search:
         self._followers: list[Route] = []
         self._is_leader_gone = self._has_waited = False
         self._is_outside = False
+        self._needs_relay = bool(leader and leader.relay)
+        """Whether the last Welcome came through a relay, except for one that only shortened a late return."""
         self._plan = self.routes()
         self._tried: set[Route] = set()
         self._skipped: set[Route] = set()
@@ -48,7 +50,7 @@ class Search:
     def routes(self) -> list[Route]:
         """Returns the known routes, beginning with that to the last leader."""
         leader = self.leader
-        members = [each for each in self.members.values() if each in self._reached or not (leader and leader.relay)]
+        members = [each for each in self.members.values() if each in self._reached or not self._needs_relay]
         return list(dict.fromkeys(([leader] if leader else []) + [*map(Route, (*self._endpoints, *members))]))
 
     def reserve(self) -> list[Route]:
@@ -120,18 +122,20 @@ class Search:
         if (address := answer.leader_address) and Route(address, source.entry) not in self._skipped:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:
-                is_return = address == self._leader_address  # the grace period runs
-                prefers_relay = self._is_outside or is_return or (self.leader and self.leader.relay)
+                is_late = self.timeouts > 0 and address == self._leader_address  # the grace period runs
+                prefers_relay = self._is_outside or self._needs_relay or is_late
                 routes.insert(0 if prefers_relay else 1, Route(address, source.entry))
             self._plan[:0] = routes
 
     def welcomed(self, route: Route, welcome: pb.Welcome, now: float) -> None:
         self.learn(welcome.members)
         self._reached.add(route.entry)
-        # A balancer may have led to the leader by chance, after its own address had failed.
+        is_return = route.address == self._leader_address
         self._leader_address = self.members.get(welcome.node, "")
+        # A balancer may have led to the leader by chance, after its own address had failed.
         has_failed = Route(self._leader_address) in self.results
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
+        self._needs_relay = bool(route.relay) and (self._needs_relay or self._is_outside or has_failed or not is_return)
         self.leader, self._relays, self._repeat = route, welcome.relays, None
         self._trusted = route
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
