@@ -159,4 +159,15 @@ class RowCacheTest {
     private static NameRow row(int i) {
         return NameRow.newBuilder().setObject(i).build();
     }
+
+    @Test
+    void onlyRowOfATable_isFoundAndRemoved() {
+        RowCache sparse = new RowCache(1 << 20, 10);
+        Key only = Key.of((byte) 2, 1);
+        var stored = Tables.SESSIONS.parse(new byte[0]);
+        sparse.put(only, stored, 1, 0);
+        assertThat(sparse.get(only)).isSameAs(stored);
+        sparse.remove(only);
+        assertThat(sparse.get(only)).isNull();
+    }
 }
