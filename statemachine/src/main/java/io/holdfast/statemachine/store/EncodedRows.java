@@ -26,7 +26,7 @@ public final class EncodedRows {
     private final int count;
     private final int shardBytes;
 
-    /** Tables of which rows were read from the store, by their numbers. */
+    /** Tables that had a read, even of a missing row, by their numbers. A bulk load reads only missing rows. */
     private final boolean[] isRead = new boolean[256];
 
     private boolean mayGrow = true;
@@ -50,7 +50,8 @@ public final class EncodedRows {
 
     /** Returns the bytes of a row; null if the cache does not have it. */
     byte @Nullable [] get(Key key) {
-        RowRing shard = isRead[key.table()] ? shardOf(key) : null;
+        isRead[key.table()] = true;
+        RowRing shard = shardOf(key);
         return shard == null ? null : shard.get(key);
     }
 
@@ -82,7 +83,7 @@ public final class EncodedRows {
         return reads;
     }
 
-    /** Applies a change of the store. A row that the cache lacks is added if rows of its table are read again. */
+    /** Applies a change of the store. A row that the cache lacks is added if its table had a read. */
     void update(Store.Change change) {
         if (!isRead[change.key.table()]) {
             return;

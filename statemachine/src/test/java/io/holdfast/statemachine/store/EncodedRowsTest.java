@@ -76,6 +76,21 @@ class EncodedRowsTest {
     }
 
     @Test
+    void bulkLoad_fillsTheCache() {
+        Store store = new BufferedStore(new MemoryStore(), new StoreMemory(100, 4 << 20));
+        List<Key> keys =
+                IntStream.range(0, 10_000).mapToObj(i -> Key.of((byte) 1, i)).toList();
+        for (Key key : keys) {
+            assertThat(store.find(key)).isNull();
+            store.write(List.of(new Store.Change(key, Tables.SESSIONS, null, key.bytes(), true)));
+        }
+        store.snapshot().close();
+
+        assertThat(keys.subList(5_000, 10_000)).allMatch(key -> Arrays.equals(key.bytes(), store.find(key)));
+        assertThat(store.uncachedReads()).isZero();
+    }
+
+    @Test
     void rowThatGrowsByAByte_evictsNoOther() {
         RowRing ring = new RowRing(2 << 10);
         List<Key> keys =
