@@ -105,6 +105,12 @@ public final class BufferedStore implements Store {
     }
 
     @Override
+    public byte @Nullable [] findOnce(Key key) {
+        Change change = buffered(key);
+        return change != null ? change.value() : store.get(key.bytes());
+    }
+
+    @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
         List<Key> below;
         synchronized (this) {

@@ -216,7 +216,7 @@ public final class Rows implements View {
         if (cached != null) {
             return cast(cached);
         }
-        byte[] bytes = ahead.get(key);
+        byte[] bytes = table.buffering.isReadAgain() ? ahead.get(key) : store.findOnce(key);
         if (bytes == null) {
             return null;
         }

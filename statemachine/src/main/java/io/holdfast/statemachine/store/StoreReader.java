@@ -16,6 +16,11 @@ public interface StoreReader extends AutoCloseable {
         return get(key.bytes());
     }
 
+    /** Returns the same as {@link #find}, for a row that must not evict others from {@link EncodedRows}. */
+    default byte @Nullable [] findOnce(Key key) {
+        return find(key);
+    }
+
     /** Returns the values of those keys that are cheaper to read together. A key that is left out may exist. */
     default Map<Key, byte[]> getSome(List<Key> keys) {
         return Map.of();

@@ -20,7 +20,7 @@ public final class Table<R extends MessageLite> {
     private final RowWeight<R> weight;
     final Buffering buffering;
 
-    /** Ways to keep rows on the heap. They change no result and no count of work. */
+    /** Ways to keep rows in memory. They change no result and no count of work. */
     public enum Buffering {
         /** Rows pass through the buffer and the cache. */
         CACHED,
@@ -29,7 +29,14 @@ public final class Table<R extends MessageLite> {
         /** Rows {@code number | order} mostly leave soon and in order, so the latest stay in the buffer. */
         FIFO,
         /** Rows {@code number | order} leave wide gaps, which scans remember and skip. */
-        SPARSE
+        SPARSE,
+        /** Rows leave at their first use, which reads them twice. Only the cache of decoded rows takes them. */
+        BRIEF;
+
+        /** Returns whether later entries probably read a row again, so that it belongs in {@link EncodedRows}. */
+        boolean isReadAgain() {
+            return this == CACHED || this == SPARSE;
+        }
     }
 
     /** Table that still lacks the rules for its rows. */

@@ -98,7 +98,8 @@ public final class Tables {
 
     /** Items of log entries that are not applied yet, in their order: {@code number -> BacklogRow}. */
     public static final Table<BacklogRow> BACKLOG =
-            table(16, "BACKLOG", BacklogRow.parser(), RowUsage.none(), RowWeight.mixed());
+            add(Table.of(16, "BACKLOG", BacklogRow.parser(), ClusterVersions.FIRST)
+                    .with(RowUsage.none(), RowWeight.mixed(), Buffering.BRIEF));
     /** Sessions that are ending: {@code session -> SessionEndRow}. */
     public static final Table<SessionEndRow> SESSION_ENDS = table(17, "SESSION_ENDS", SessionEndRow.parser());
     /** Ended sessions with handles or outcomes that are not removed yet: {@code session -> SessionRemainsRow}. */

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import io.holdfast.statemachine.queue.QueueTables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EncodedRowsTest {
@@ -88,6 +90,28 @@ class EncodedRowsTest {
 
         assertThat(keys.subList(5_000, 10_000)).allMatch(key -> Arrays.equals(key.bytes(), store.find(key)));
         assertThat(store.uncachedReads()).isZero();
+    }
+
+    static List<Table<?>> tablesThatAreReadOnce() {
+        return List.of(QueueTables.QUEUE_ITEMS, Tables.REPLIES, Tables.BACKLOG, Tables.HISTORY, Tables.REQUESTS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("tablesThatAreReadOnce")
+    void rowsThatAreReadOnce_evictNoOther(Table<?> table) {
+        EncodedRows cache = new EncodedRows(1, 2 << 10);
+        Store store = new BufferedStore(new MemoryStore(), new StoreMemory(1), cache);
+        IntStream.rangeClosed(0, 1_000).forEach(i -> cache.add(Tables.SESSIONS.key(i), new byte[1]));
+        List<Key> keys =
+                IntStream.range(0, 1_001).mapToObj(i -> table.key(1, i)).toList();
+        keys.forEach(key -> store.write(List.of(new Store.Change(key.bytes(), new byte[0]))));
+        Key removed = keys.get(0);
+        store.write(List.of(new Store.Change(removed.bytes(), null)));
+        Rows rows = new Rows(store);
+
+        assertThat(keys).filteredOn(key -> rows.get(table, key) == null).containsExactly(removed);
+
+        assertThat(cache.get(Tables.SESSIONS.key(1_000))).isNotNull();
     }
 
     @Test
