@@ -26,12 +26,18 @@ final class NewTables {
 
     private NewTables() {}
 
-    /** Merges the newest tables, if RocksDB would merge all of them after the next one. */
+    /**
+     * Merges the newest tables, if RocksDB would merge all of them after the next one. Tables of a running compaction
+     * do not count: a long one would otherwise leave enough new tables for the next, and so on for ever.
+     */
     static void merge(RocksDB db) throws RocksDBException {
-        if (Integer.parseInt(db.getProperty("rocksdb.num-files-at-level0")) != MOST - 1) {
+        if (Integer.parseInt(db.getProperty("rocksdb.num-files-at-level0")) < MOST - 1) {
             return;
         }
         List<LevelMetaData> levels = db.getColumnFamilyMetaData().levels();
+        List<SstFileMetaData> waiting = levels.get(0).files().stream()
+                .takeWhile(table -> !table.beingCompacted())
+                .toList();
         long next = levels.stream()
                 .skip(1)
                 .mapToLong(LevelMetaData::size)
@@ -39,9 +45,10 @@ final class NewTables {
                 .findFirst()
                 .orElse(0);
         // Only a merge into the next level frees the blobs of replaced rows.
-        long delayed = levels.get(0).size() + db.getLongProperty("rocksdb.live-blob-file-size");
-        List<String> files = newest(levels.get(0).files());
-        if (LEAST_RATIO * delayed > next || files.size() < 2) {
+        long delayed = waiting.stream().mapToLong(SstFileMetaData::size).sum()
+                + db.getLongProperty("rocksdb.live-blob-file-size");
+        List<String> files = newest(waiting);
+        if (waiting.size() < MOST - 1 || LEAST_RATIO * delayed > next || files.size() < 2) {
             return;
         }
         try (CompactionOptions options = new CompactionOptions().setCompression(CompressionType.LZ4_COMPRESSION)) {

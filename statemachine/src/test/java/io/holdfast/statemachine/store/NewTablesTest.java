@@ -10,9 +10,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.AbstractEventListener;
+import org.rocksdb.CompactionJobInfo;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class NewTablesTest {
     private static final int ROWS = 20_000;
@@ -53,11 +60,78 @@ class NewTablesTest {
             Path large = fill(store);
 
             for (int i = 0; i < NewTables.MOST; i++) {
-                change(store, 4, 100_000);
+                store.write(changeModel(4, 100_000));
                 changeAndCheckpoint(store, FEW_ROWS, 100);
             }
 
             await().until(() -> !Files.exists(large));
+        }
+    }
+
+    @Test
+    void longCompaction_leavesTooFewTablesForAnother() throws Exception {
+        Path files = folder.resolve("store");
+        try (Store store = RocksStore.open(files)) {
+            fill(store);
+        }
+        try (PausedCompactions compactions = new PausedCompactions();
+                Options options = new Options()
+                        .setLevel0FileNumCompactionTrigger(NewTables.MOST)
+                        .setLevel0SlowdownWritesTrigger(100)
+                        .setListeners(List.of(compactions));
+                RocksDB db = RocksDB.open(options, files.toString())) {
+            try {
+                for (int i = 0; i < NewTables.MOST; i++) {
+                    changeAndFlush(db, ROWS / 10);
+                }
+                await().until(compactions.begun::isDone);
+
+                for (int i = 0; i < 3 * NewTables.MOST; i++) {
+                    changeAndFlush(db, FEW_ROWS);
+                    NewTables.merge(db);
+                    assertThat(newTables(db)).isLessThan(2 * NewTables.MOST);
+                }
+            } finally {
+                compactions.resumed.complete(true);
+            }
+            await().until(() -> newTables(db) < NewTables.MOST);
+        }
+        try (Store store = RocksStore.open(files)) {
+            assertThat(StateDigest.of(store)).isEqualTo(StateDigest.of(model));
+        }
+    }
+
+    private static final class PausedCompactions extends AbstractEventListener {
+        final CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+
+        PausedCompactions() {
+            super(EnabledEventCallback.ON_COMPACTION_BEGIN);
+        }
+
+        @Override
+        public void onCompactionBegin(RocksDB db, CompactionJobInfo job) {
+            if (job.outputLevel() > 0) {
+                begun.complete(true);
+                resumed.join();
+            }
+        }
+    }
+
+    private static int newTables(RocksDB db) throws RocksDBException {
+        return Integer.parseInt(db.getProperty("rocksdb.num-files-at-level0"));
+    }
+
+    private void changeAndFlush(RocksDB db, int rows) throws RocksDBException {
+        for (Store.Change change : changeModel(rows, 100)) {
+            if (change.value() == null) {
+                db.delete(change.key());
+            } else {
+                db.put(change.key(), change.value());
+            }
+        }
+        try (FlushOptions waiting = new FlushOptions()) {
+            db.flush(waiting);
         }
     }
 
@@ -73,11 +147,11 @@ class NewTablesTest {
     }
 
     private void changeAndCheckpoint(Store store, int rows, int bytes) {
-        change(store, rows, bytes);
+        store.write(changeModel(rows, bytes));
         store.checkpoint(folder.resolve("checkpoint-" + checkpoints++));
     }
 
-    private void change(Store store, int rows, int bytes) {
+    private List<Store.Change> changeModel(int rows, int bytes) {
         List<Store.Change> changes = new ArrayList<>();
         for (int i = 0; i < rows; i++) {
             byte[] value = new byte[bytes];
@@ -85,8 +159,8 @@ class NewTablesTest {
             changes.add(
                     new Store.Change(Tables.WAITERS.key(1, random.nextInt(ROWS)).bytes(), i % 8 == 7 ? null : value));
         }
-        store.write(changes);
         model.write(changes);
+        return changes;
     }
 
     private List<Path> tables() throws IOException {
