@@ -26,10 +26,13 @@ final class RestAlarm {
         this.wake = wake;
     }
 
-    /** Moves the alarm behind a rest of that length, of which some nanoseconds are left. */
+    /**
+     * Moves the alarm behind a rest of that length, of which some nanoseconds are left. If the rest is shorter than the
+     * previous one, the alarm is at its end, because the session thread may sleep for the previous length.
+     */
     synchronized void restBegan(long nanos, long left) {
         ScheduledFuture<?> earlier = timer;
-        timer = channels.schedule(wake, left + ANSWER_NANOS);
+        timer = channels.schedule(wake, nanos < restNanos ? left : left + ANSWER_NANOS);
         restNanos = nanos;
         if (earlier != null) { // last, so that a failure leaves an alarm
             earlier.cancel(false);
