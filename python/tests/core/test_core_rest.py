@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Sessions that rest, with a real node. A rest lasts 5 s, and the grace period 2 s."""
+"""Sessions that rest, with a real node. A rest lasts about 5 s, and the grace period 2 s."""
 
 import socket
 import time

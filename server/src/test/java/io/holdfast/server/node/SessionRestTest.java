@@ -51,8 +51,8 @@ class SessionRestTest {
                 Command.Builder put = put(2, opened(bound, openDict(1, "dict")), text("k"), text("v")).toBuilder();
                 put.getDictBuilder().getBindingBuilder().setTag(1);
                 assertThat(bound.call(put.build()).hasDone()).isTrue();
-                await().until(() -> restMillis(bound, true) == 5_000);
-                await().until(() -> restMillis(holder, true) == 5_000);
+                await().until(() -> restMillis(bound, true) > 4_750);
+                await().until(() -> restMillis(holder, true) > 4_750);
                 assertThat(restMillis(holder, false)).isZero();
 
                 holder.call(acquire(2, lock));

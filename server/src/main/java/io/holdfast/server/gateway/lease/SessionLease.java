@@ -26,6 +26,12 @@ final class SessionLease {
 
     private static final long MOST_REST_NANOS = 5_000_000_000L;
 
+    /** Period of the times at which aligned rests end. Their keep-alives share a quorum check and few wake-ups. */
+    private static final long SLOT_NANOS = 250_000_000;
+
+    /** Precision of that alignment. Each change of its rest wakes a client once more. */
+    private static final long STEP_NANOS = 25_000_000;
+
     private final ByteString secret;
     private final long user;
     private final SessionMode mode;
@@ -79,13 +85,16 @@ final class SessionLease {
         confirmed = true;
     }
 
-    synchronized long beginRest(long graceNanos, long now) {
+    synchronized long beginRest(long graceNanos, boolean isAligned, long now) {
         // The next leader has no record of the rest. Its full TTL must cover the rest and the client's grace period.
         long nanos = Math.min(MOST_REST_NANOS, Math.min(ttlNanos / 3, ttlNanos - graceNanos));
         if (nanos < LEAST_REST_NANOS || !mayAnswer()) {
             return 0;
         }
-        restEnd = now + nanos;
+        if (isAligned) { // the client counts from its keep-alive, and not from the answer
+            nanos -= nanos % SLOT_NANOS + Math.floorMod(renewedAt, SLOT_NANOS) / STEP_NANOS * STEP_NANOS;
+        }
+        restEnd = now + Math.max(nanos, restEnd - now); // the client may still rely on a longer rest
         return nanos;
     }
 

@@ -25,6 +25,9 @@ public final class SessionLeases {
 
     private static final long MAX_RESTING_DELAY_NANOS = 100_000_000;
 
+    /** Number of sessions up to which rests are aligned. The bursts of more keep-alives would delay calls. */
+    static final int MOST_ALIGNED = 2_000;
+
     private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
     private final long graceNanos;
 
@@ -146,7 +149,7 @@ public final class SessionLeases {
     /** Postpones the TTL and the grace period of an idle session. Returns the nanoseconds of that rest; 0 for none. */
     public long beginRest(SessionId session, long now) {
         SessionLease lease = leases.get(session);
-        return lease == null ? 0 : lease.beginRest(graceNanos, now);
+        return lease == null ? 0 : lease.beginRest(graceNanos, leases.size() <= MOST_ALIGNED, now);
     }
 
     /**

@@ -83,16 +83,54 @@ class SessionLeasesTest {
     void rest_postponesTheTimeToLive_andTheGracePeriod() {
         attach(A, 0);
         attach(B, 0);
-        assertThat(leases.beginRest(A, at(0))).isEqualTo(nanos(TTL) / 3);
+        long rest = leases.beginRest(A, at(0)) / nanos(1);
         leases.beginRest(B, at(0));
         leases.detach(B, at(1));
 
         assertThat(leases.beginRest(B, at(2))).isZero();
-        assertThat(expiredAt(TTL / 3 + GRACE)).isEmpty();
-        assertThat(expiredAt(TTL / 3 + GRACE + 1)).containsExactly(B);
+        assertThat(expiredAt(rest + GRACE)).isEmpty();
+        assertThat(expiredAt(rest + GRACE + 1)).containsExactly(B);
         leases.remove(B);
-        assertThat(expiredAt(TTL / 3 + TTL + DRIFT)).isEmpty();
-        assertThat(expiredAt(TTL / 3 + TTL + DRIFT + 1)).containsExactly(A);
+        assertThat(expiredAt(rest + TTL + DRIFT)).isEmpty();
+        assertThat(expiredAt(rest + TTL + DRIFT + 1)).containsExactly(A);
+    }
+
+    @Test
+    void rests_endTogether_andThenKeepTheirLength() {
+        for (long arrival = 0; arrival < nanos(1_000); arrival += nanos(7)) {
+            SessionId session = new SessionId(1 + arrival);
+            leases.attach(session, ROW, arrival);
+
+            long rest = leases.beginRest(session, arrival + nanos(120));
+
+            assertThat(rest).isBetween(nanos(3_000), nanos(TTL) / 3);
+            long next = arrival + rest;
+            assertThat(next % nanos(250)).isLessThan(nanos(25));
+            leases.renew(session, next);
+            assertThat(leases.beginRest(session, next + nanos(40))).isEqualTo(nanos(3_250));
+        }
+    }
+
+    @Test
+    void restsOfALargeFleet_staySpread() {
+        for (int i = 0; i <= SessionLeases.MOST_ALIGNED; i++) {
+            attach(new SessionId(1 + i), 0);
+        }
+
+        assertThat(leases.beginRest(A, at(0))).isEqualTo(nanos(TTL) / 3);
+    }
+
+    @Test
+    void shorterRest_keepsTheEndOfTheEarlierOne() {
+        leases.attach(A, ROW, nanos(24));
+        long end = nanos(24) + leases.beginRest(A, nanos(24));
+        leases.renew(A, nanos(25));
+
+        assertThat(nanos(25) + leases.beginRest(A, nanos(25))).isLessThan(end);
+        leases.detach(A, nanos(26));
+
+        assertThat(leases.markExpired(end + nanos(GRACE))).isEmpty();
+        assertThat(leases.markExpired(end + nanos(GRACE) + 1)).containsExactly(A);
     }
 
     @Test
@@ -112,7 +150,7 @@ class SessionLeasesTest {
         SessionLeases patient = new SessionLeases(nanos(TTL - 1_500));
         patient.attach(A, ROW, at(0));
 
-        assertThat(patient.beginRest(A, at(0))).isEqualTo(nanos(1_500));
+        assertThat(patient.beginRest(A, at(0))).isBetween(nanos(1_250), nanos(1_500));
     }
 
     @Test
