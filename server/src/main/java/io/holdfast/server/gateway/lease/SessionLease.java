@@ -21,7 +21,7 @@ final class SessionLease {
 
     private static final long PROPOSE_AGAIN_NANOS = 1_000_000_000;
 
-    /** Bounds of a rest. A shorter one saves little, and a longer one would approach the idle timeouts of proxies. */
+    /** Bounds of a rest before its alignment. Less saves little, and more approaches the idle timeouts of proxies. */
     private static final long LEAST_REST_NANOS = 1_000_000_000;
 
     private static final long MOST_REST_NANOS = 5_000_000_000L;
