@@ -21,7 +21,10 @@ final class SessionLease {
 
     private static final long PROPOSE_AGAIN_NANOS = 1_000_000_000;
 
-    /** Bounds of a rest before its alignment. Less saves little, and more approaches the idle timeouts of proxies. */
+    /**
+     * Bounds of a rest before its alignment. A shorter one saves little, and a longer one would approach the idle
+     * timeouts of proxies.
+     */
     private static final long LEAST_REST_NANOS = 1_000_000_000;
 
     private static final long MOST_REST_NANOS = 5_000_000_000L;
@@ -29,7 +32,7 @@ final class SessionLease {
     /** Period of the times at which aligned rests end. Their keep-alives share a quorum check and few wake-ups. */
     private static final long SLOT_NANOS = 250_000_000;
 
-    /** Precision of that alignment. Each change of its rest wakes a client once more. */
+    /** Precision of that alignment. A client wakes once more whenever the length of its rest changes. */
     private static final long STEP_NANOS = 25_000_000;
 
     private final ByteString secret;

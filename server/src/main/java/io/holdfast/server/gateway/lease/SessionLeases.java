@@ -25,7 +25,7 @@ public final class SessionLeases {
 
     private static final long MAX_RESTING_DELAY_NANOS = 100_000_000;
 
-    /** Number of sessions up to which rests are aligned. The bursts of more keep-alives would delay calls. */
+    /** Number of sessions up to which rests are aligned. The bursts of more keep-alives could delay calls. */
     static final int MOST_ALIGNED = 2_000;
 
     private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
