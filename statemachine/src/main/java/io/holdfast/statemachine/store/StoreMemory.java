@@ -31,7 +31,7 @@ public record StoreMemory(int percent, long encodedBytes) {
 
     /** Returns the upper bound on the encoded rows and the filter, and on the caches of RocksDB. */
     public long nativeBytes() {
-        return encodedBytes + filterBytes() + blockCacheBytes() + RocksStore.MEMTABLES * memtableBytes();
+        return encodedBytes + filterBytes() + blockCacheBytes() + RocksOptions.MEMTABLES * memtableBytes();
     }
 
     /** Returns the size of the filter for missing keys. It should have a byte for each key. */
