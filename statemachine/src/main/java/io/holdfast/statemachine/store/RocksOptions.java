@@ -20,6 +20,15 @@ final class RocksOptions implements AutoCloseable {
      */
     static final int MEMTABLES = 4;
 
+    /**
+     * Target size of the files in the first two levels below the new tables. A compaction moves whole files, so one of
+     * RocksDB's 64 MiB would empty most of the first level, and rewrite most of the second.
+     */
+    private static final long TABLE_BYTES = 16L << 20;
+
+    /** Growth of that size with each further level, so that the files of a large state can stay open. */
+    private static final int TABLE_GROWTH = 2;
+
     /** Share of a memtable for its Bloom filter, which saves the search for a row that is not in it. */
     private static final double MEMTABLE_FILTER_SHARE = 0.02;
 
@@ -71,6 +80,8 @@ final class RocksOptions implements AutoCloseable {
                 .setMaxLogFileSize(4L << 20)
                 .setLevel0FileNumCompactionTrigger(NewTables.MOST)
                 .setMaxBytesForLevelBase(MEMTABLES * memory.memtableBytes()) // full tables are merged sooner
+                .setTargetFileSizeBase(TABLE_BYTES)
+                .setTargetFileSizeMultiplier(TABLE_GROWTH)
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setTableFormatConfig(new BlockBasedTableConfig()

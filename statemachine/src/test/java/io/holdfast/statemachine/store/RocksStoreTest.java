@@ -102,6 +102,25 @@ class RocksStoreTest extends StoreContract {
     }
 
     @Test
+    void compaction_splitsALevelIntoSmallFiles() throws IOException {
+        Random random = new Random(3);
+        try (Store store = newOther()) {
+            for (int i = 0; i < 10_000; i++) {
+                byte[] value = new byte[4_000];
+                random.nextBytes(value);
+                byte[] key = Key.of((byte) 1, random.nextInt(Integer.MAX_VALUE)).bytes();
+                store.write(List.of(new Store.Change(key, value)));
+            }
+            store.compact(() -> Long.MAX_VALUE);
+            store.checkpoint(folder.resolve("compacted"));
+        }
+        assertThat(files(folder.resolve("compacted")))
+                .filteredOn(file -> file.toString().endsWith(".sst"))
+                .hasSize(3)
+                .allMatch(file -> file.toFile().length() < 17L << 20);
+    }
+
+    @Test
     void memtables_haveInsertHints() throws IOException {
         RocksStore.open(folder.resolve("hinted")).close();
         assertThat(Files.readString(folder.resolve("hinted/LOG")))
