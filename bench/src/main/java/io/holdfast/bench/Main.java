@@ -5,6 +5,7 @@ import io.holdfast.bench.compare.CompareCommand;
 import io.holdfast.bench.compare.CostCommand;
 import io.holdfast.bench.compare.EmbeddedCommand;
 import io.holdfast.bench.compare.IdleCommand;
+import io.holdfast.bench.compare.KeysCommand;
 import io.holdfast.bench.compare.RestartsCommand;
 import io.holdfast.bench.entries.EntriesCommand;
 import io.holdfast.bench.entries.GrowthCommand;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             CompareCommand.class,
             CostCommand.class,
+            KeysCommand.class,
             IdleCommand.class,
             RestartsCommand.class,
             EmbeddedCommand.class,

@@ -26,7 +26,6 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
 
     private static final int COLD_WINDOWS = 4;
     private static final int WARM_WINDOWS = 3;
-    private static final int FILLED_AT_ONCE = 100_000;
     private static final int COMMANDS = 5;
     private static final long COMMAND_MINUTES = 10;
 
@@ -42,8 +41,8 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
 
     /** Measures the second half of a time with asynchronous puts to random keys. */
     void async(int keys, boolean isFilled, long millis) throws IOException, InterruptedException {
-        for (int from = 0; isFilled && from < keys; from += FILLED_AT_ONCE) {
-            cluster.client().request("fill " + from + " " + Math.min(keys, from + FILLED_AT_ONCE));
+        if (isFilled) {
+            cluster.fill(keys);
         }
         String name = "asynchronous puts to " + keys + (isFilled ? " existing keys" : " keys");
         String request = "async " + keys + " " + millis / 2;
@@ -180,10 +179,7 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
     }
 
     private void addMemory(String name) throws IOException {
-        long peak = 0;
-        for (int node = 0; node < cluster.product.nodes; node++) {
-            peak = Math.max(peak, Usage.peakMebibytes(cluster.pid(node)));
-        }
+        long peak = cluster.peakMebibytes();
         figures.addCost(name + ": largest resident memory of a node", cluster.product, (double) peak, "MiB");
     }
 

@@ -13,10 +13,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -109,13 +105,13 @@ public final class CostCommand implements Callable<Integer> {
 
     private void measure(List<Deployment> clusters, CountAgents agents, Load load)
             throws IOException, InterruptedException, ExecutionException {
-        together(clusters, cluster -> () -> {
+        Deployment.together(clusters, cluster -> () -> {
             cluster.start();
             return cluster.run(load, warmup.toMillis());
         });
         List<List<Sample>> samples = new ArrayList<>();
         for (int i = 0; i < windows; i++) {
-            samples.add(together(clusters, cluster -> () -> cluster.measure(load, window.toMillis())));
+            samples.add(Deployment.together(clusters, cluster -> () -> cluster.measure(load, window.toMillis())));
         }
         for (int i = 0; i < clusters.size(); i++) {
             System.out.println(systems.get(i) + ", " + load + ": " + describe(samples, i));
@@ -127,21 +123,6 @@ public final class CostCommand implements Callable<Integer> {
                 costs.countMethods(load, methods.toMillis()); // must be last: it discards compiled code
             }
             costs.print();
-        }
-    }
-
-    private static <T> List<T> together(List<Deployment> clusters, Function<Deployment, Callable<T>> task)
-            throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        try {
-            List<T> results = new ArrayList<>();
-            for (Future<T> result :
-                    threads.invokeAll(clusters.stream().map(task).toList())) {
-                results.add(result.get());
-            }
-            return results;
-        } finally {
-            threads.shutdown();
         }
     }
 
@@ -164,7 +145,6 @@ public final class CostCommand implements Callable<Integer> {
     }
 
     private static double micros(Sample sample) {
-        return sample.perCall(Usage.TICK_MICROS
-                * sample.usage().own().stream().mapToLong(Long::longValue).sum());
+        return sample.perCall(sample.processorMicros());
     }
 }

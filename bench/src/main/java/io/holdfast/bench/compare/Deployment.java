@@ -8,11 +8,19 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Deployment implements AutoCloseable {
     private static final long READY_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long POLL_MILLIS = 50;
+    private static final int FILLED_AT_ONCE = 100_000;
 
     final Product product;
     final Layout layout;
@@ -102,16 +111,55 @@ final class Deployment implements AutoCloseable {
         return client;
     }
 
+    /** Writes each key of the asynchronous puts once. */
+    void fill(int keys) throws IOException {
+        for (int from = 0; from < keys; from += FILLED_AT_ONCE) {
+            client().request("fill " + from + " " + Math.min(keys, from + FILLED_AT_ONCE));
+        }
+    }
+
     Window run(Load load, long millis) throws IOException {
-        return Window.decode(client().request(
-                        "run " + load.operation().name() + " " + load.callers() + " " + millis + " " + load.rate()));
+        return Window.decode(client().request(request(load, millis)));
+    }
+
+    private static String request(Load load, long millis) {
+        return "run " + load.operation().name() + " " + load.callers() + " " + millis + " " + load.rate();
+    }
+
+    Sample measure(Load load, long millis) throws IOException {
+        return measure(request(load, millis));
     }
 
     /** Runs a window, and records the resources that it has used. */
-    Sample measure(Load load, long millis) throws IOException {
+    Sample measure(String request) throws IOException {
         Usage before = usage();
-        Window window = run(load, millis);
+        Window window = Window.decode(client().request(request));
         return new Sample(window, usage().since(before));
+    }
+
+    /** Runs a task for each cluster at the same time, and returns the results in their order. */
+    static <T> List<T> together(List<Deployment> clusters, Function<Deployment, Callable<T>> task)
+            throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            List<T> results = new ArrayList<>();
+            for (Future<T> result :
+                    threads.invokeAll(clusters.stream().map(task).toList())) {
+                results.add(result.get());
+            }
+            return results;
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    /** Returns the highest resident memory that a node has had. */
+    long peakMebibytes() throws IOException {
+        long peak = 0;
+        for (Process node : nodes.values()) {
+            peak = Math.max(peak, Usage.peakMebibytes(node.pid()));
+        }
+        return peak;
     }
 
     Usage usage() throws IOException {

@@ -20,6 +20,15 @@ class CostTest {
     }
 
     @Test
+    void ratioOfSizes_includesARareSlowWindow_andUnequalSharesOfTheMachine() {
+        List<Sample> equal = List.of(sample(100, 100), sample(100, 100));
+        List<Sample> compacting = List.of(sample(100, 100), sample(200, 40));
+
+        assertThat(KeysCommand.describe(List.of(equal, compacting, equal)))
+                .endsWith("/s, ratio 0.80; 100 and 60 for each second of processor time, ratio 0.60");
+    }
+
+    @Test
     void shadedLibrary_countsForItsOwnLayer() {
         assertThat(CallCosts.layer("io/holdfast/client/shaded/io/grpc/Context.attach"))
                 .isEqualTo("gRPC and Netty");
