@@ -88,7 +88,7 @@ final class RocksOptions implements AutoCloseable {
                         .setBlockCache(blockCache)
                         .setFilterPolicy(bloomFilter)
                         .setIndexType(IndexType.kTwoLevelIndexSearch)
-                        .setPartitionFilters(true)
+                        .setPartitionFilters(true) // until TableFilters knows the size of the state
                         .setPinTopLevelIndexAndFilter(true)
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)

@@ -43,6 +43,7 @@ public final class RocksStore implements Store {
     }
 
     private final RocksOptions options;
+    private final TableFilters filters;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions readOptions = new ReadOptions();
     private final ReadOptions someOptions = new ReadOptions().setValueSizeSoftLimit(SOME_BYTES);
@@ -57,6 +58,7 @@ public final class RocksStore implements Store {
     private RocksStore(Path folder, StoreMemory memory) throws RocksDBException {
         files = folder;
         options = new RocksOptions(memory);
+        filters = new TableFilters(memory);
         db = RocksDB.open(options.get(), folder.toString());
     }
 
@@ -173,6 +175,7 @@ public final class RocksStore implements Store {
     @Override
     public void checkpoint(Path folder) {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
+            filters.adapt(db);
             checkpoint.createCheckpoint(folder.toString());
             NewTables.merge(db);
         } catch (RocksDBException e) {
