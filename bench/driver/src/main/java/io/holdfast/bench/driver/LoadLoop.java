@@ -17,6 +17,12 @@ import org.HdrHistogram.Histogram;
  * avoids coordinated omission.
  */
 final class LoadLoop {
+    /** Longest shift of a scheduled call. It is a multiple of each usual period of the kernel's tick. */
+    private static final long MAX_SHIFT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** The fractions of its multiples are spread evenly. */
+    private static final double GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
     private final Time time;
     private final long begin;
     private final long end;
@@ -53,8 +59,7 @@ final class LoadLoop {
      */
     long run(Driver.Call call, boolean inRounds) throws Exception {
         for (long calls = 0; ; calls++) {
-            long start =
-                    intervalNanos == 0 || inRounds ? time.now() : begin + scheduled.getAndIncrement() * intervalNanos;
+            long start = intervalNanos == 0 || inRounds ? time.now() : startOf(scheduled.getAndIncrement());
             if (inRounds ? !hasRound(calls) : start - end >= 0) {
                 return calls;
             }
@@ -62,6 +67,15 @@ final class LoadLoop {
             call.run();
             latencies.recordValue(time.now() - start);
         }
+    }
+
+    /**
+     * Returns the scheduled time of a call, which is shifted within its interval. The profiler samples at the ticks of
+     * the kernel, so with exact intervals it would see the same few instants of each call.
+     */
+    private long startOf(long call) {
+        double shift = ((double) call * GOLDEN_RATIO) % 1;
+        return begin + call * intervalNanos + (long) (shift * (double) Math.min(intervalNanos, MAX_SHIFT_NANOS));
     }
 
     /**

@@ -4,8 +4,11 @@ package io.holdfast.bench.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadLoopTest {
     private static final long MILLI = 1_000_000;
@@ -44,7 +47,19 @@ class LoadLoopTest {
         Window window = stall(100);
 
         assertThat(window.rate()).isEqualTo(100);
-        assertThat(window.millisAt(90)).as("the 11th call: 500 + 10 - 100 ms").isBetween(410.0, 411.0);
+        assertThat(window.millisAt(90)).as("the 11th call: 500 + 10 - 101.8 ms").isBetween(408.0, 409.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 4", "50, 10", "1000, 4", "1000, 1"})
+    void scheduledCalls_beginEvenlyBetweenTheTicksOfTheKernel(int rate, int tickMillis) throws Exception {
+        long tick = tickMillis * MILLI;
+        int[] tenths = new int[10];
+
+        new LoadLoop(time, 3_000 * 1_000 * MILLI / rate, rate)
+                .run(() -> tenths[(int) (now % tick * 10 / tick)]++, false);
+
+        assertThat(IntStream.of(tenths)).allSatisfy(calls -> assertThat(calls).isBetween(270, 330));
     }
 
     @Test
