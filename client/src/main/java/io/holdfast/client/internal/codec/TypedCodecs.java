@@ -35,7 +35,7 @@ final class TypedCodecs {
 
     /** Returns the codec of a type like {@link #of}, with support for {@link ValueCodec#strict}. */
     ValueCodec<Object> root(DeclaredType type) {
-        return new RootCodec(this, type, of(type));
+        return new RootCodec(of(type), standard.strict().types().of(type));
     }
 
     private ValueCodec<Object> make(DeclaredType declared) {
@@ -178,8 +178,7 @@ final class TypedCodecs {
         }
     }
 
-    private record RootCodec(TypedCodecs codecs, DeclaredType type, ValueCodec<Object> codec)
-            implements ValueCodec<Object> {
+    private record RootCodec(ValueCodec<Object> codec, ValueCodec<Object> strict) implements ValueCodec<Object> {
         @Override
         public Value encode(Object value, int depth) {
             return codec.encode(value, depth);
@@ -188,11 +187,6 @@ final class TypedCodecs {
         @Override
         public Object decode(Value value, int depth) {
             return codec.decode(value, depth);
-        }
-
-        @Override
-        public ValueCodec<Object> strict() {
-            return codecs.standard.strict().types().of(type);
         }
     }
 
