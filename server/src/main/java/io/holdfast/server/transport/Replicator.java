@@ -14,10 +14,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -67,6 +69,7 @@ final class Replicator extends LogAppenderBase {
     private final long heartbeatNanos;
     private final int timeoutMillis;
     private final long term;
+    private final RaftPeerProto self;
 
     /** The thread of this replicator while it has nothing to send; otherwise null. */
     private volatile @Nullable Thread waiting;
@@ -95,6 +98,8 @@ final class Replicator extends LogAppenderBase {
         this.timeoutMillis = 2 * electionMax;
         this.window = new AppendWindow(link, delay, timeoutMillis);
         this.term = server.getInfo().getCurrentTerm();
+        this.self =
+                RaftPeerProto.newBuilder().setId(server.getId().toByteString()).build();
     }
 
     /** Returns false also after a resignation. Ratis needs its lock to step down, and a hung write may hold it. */
@@ -237,14 +242,20 @@ final class Replicator extends LogAppenderBase {
 
     /** Returns a request with the times that {@link PeerRequests} needs. The thread of that link calls this method. */
     AppendEntriesRequestProto newRequest(PeerLink via, List<LogEntryProto> entries, @Nullable TermIndex previous) {
-        AppendEntriesRequestProto request =
-                getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, via.sinceReplyNanos());
+        AppendEntriesRequestProto.Builder request =
+                getLeaderState()
+                        .newAppendEntriesRequestProto(getFollower(), entries, previous, via.sinceReplyNanos())
+                        .toBuilder();
+        // Ratis lists all members with their addresses, for its own clients. That is most of a small request.
+        request.clearCommitInfos()
+                .addCommitInfos(CommitInfoProto.newBuilder()
+                        .setServer(self)
+                        .setCommitIndex(getRaftLog().getLastCommittedIndex()));
         long unconfirmed = unconfirmedNanos(); // must be read last: the follower subtracts it from the other time
-        return unconfirmed == 0
-                ? request
-                : request.toBuilder()
-                        .setServerRequest(request.getServerRequest().toBuilder().setTimeoutMs(unconfirmed))
-                        .build();
+        if (unconfirmed != 0) {
+            request.getServerRequestBuilder().setTimeoutMs(unconfirmed);
+        }
+        return request.build();
     }
 
     /**

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.server.transport.RecordingMachine.Call;
 import io.holdfast.server.transport.ScriptedGroup;
-import io.holdfast.server.transport.ScriptedPeer;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -109,26 +107,6 @@ class RatisLogTest extends RatisTests {
 
         request.getServerRequestBuilder().setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.randomId()));
         assertThatThrownBy(() -> group.send(request)).isInstanceOf(GroupMismatchException.class);
-    }
-
-    @Test
-    void request_reportsTheCommitIndexOfTheLeader_alsoBeyondItsEntries() throws Exception {
-        group.n2.entries.hold();
-        group.start().elect();
-        ScriptedPeer.Request first = group.n2.entries.nextOfRaft();
-        group.submit(3, 1 << 20);
-        eventually("n3 has all entries", PATIENCE, () -> group.log().getLastCommittedIndex() == 3);
-        first.accept();
-
-        AppendEntriesRequestProto request = group.n2.entries.nextOfRaft().append();
-
-        assertThat(request.getEntriesCount()).isOne();
-        assertThat(request.getCommitInfosList())
-                .filteredOn(info -> info.getServer()
-                        .getId()
-                        .equals(request.getServerRequest().getRequestorId()))
-                .extracting(CommitInfoProto::getCommitIndex)
-                .containsExactly(3L);
     }
 
     @Test

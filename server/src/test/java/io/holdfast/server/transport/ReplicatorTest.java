@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -127,6 +129,23 @@ class ReplicatorTest {
         assertThat(heartbeat.getPreviousLog()).isEqualTo(group.last().toProto());
         assertThat(heartbeat.getLeaderCommit()).isZero();
         assertThat(heartbeat.getServerRequest().getCallId()).isBetween(1L, System.nanoTime() - before);
+    }
+
+    @Test
+    void request_reportsOnlyTheCommitIndexOfTheLeader_alsoBeyondItsEntries() throws Exception {
+        Request first = lead();
+        group.submit(3, MEBI / 2);
+        eventually(
+                "n3 has all entries", ScriptedGroup.PATIENCE, () -> group.log().getLastCommittedIndex() == 3);
+        first.accept();
+
+        AppendEntriesRequestProto request = requireEntries(1L, 2L).append();
+
+        assertThat(request.getCommitInfosList())
+                .containsExactly(CommitInfoProto.newBuilder()
+                        .setServer(RaftPeerProto.newBuilder().setId(ScriptedGroup.SELF.toByteString()))
+                        .setCommitIndex(3)
+                        .build());
     }
 
     @Test
