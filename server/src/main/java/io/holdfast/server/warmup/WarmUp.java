@@ -42,14 +42,15 @@ public final class WarmUp implements AutoCloseable {
     /** Rounds for the thresholds in {@code conf/jvm.options}. They write about 15 MiB to each log. */
     private static final int ROUNDS = 4_000;
 
-    /** Rounds of one session. Each fourth session uses gRPC, and the others plain frames. */
+    /** Rounds of one session. After the first phase, each fourth session uses gRPC. */
     static final int ROUNDS_PER_SESSION = 20;
 
     /**
-     * Number of first rounds with large bursts. These share few entries, so even a slow machine compiles the paths of a
-     * frame and a command in time. The later rounds are for the path of an entry.
+     * Share of the rounds that form the first phase: large bursts in plain frames. These share few entries, so even a
+     * slow machine compiles the usual paths of a frame and a command in time. The later rounds are for the path of an
+     * entry, and for gRPC.
      */
-    private static final int BURST_ROUNDS = 200;
+    private static final int FIRST_PHASE_PERCENT = 5;
 
     private static final int LARGE_BURST = 256;
     private static final int SMALL_BURST = 16;
@@ -126,9 +127,11 @@ public final class WarmUp implements AutoCloseable {
         try (ScratchCluster cluster = startCluster(() -> new ScratchCluster(folder, MARK))) {
             while (rounds < maxRounds && awaitTurn(pace)) {
                 int session = rounds / ROUNDS_PER_SESSION;
-                Optional<ScratchStream> leader = cluster.connect(/* isGrpc= */ session % 4 == 1);
+                boolean isFirstPhase = rounds < maxRounds * FIRST_PHASE_PERCENT / 100;
+                Optional<ScratchStream> leader = cluster.connect(/* isGrpc= */ !isFirstPhase && session % 4 == 1);
                 int end = Math.min(maxRounds, (session + 1) * ROUNDS_PER_SESSION);
-                if (leader.isEmpty() || !runSession(leader.get(), pace, end)) {
+                if (leader.isEmpty()
+                        || !runSession(leader.get(), isFirstPhase ? LARGE_BURST : SMALL_BURST, pace, end)) {
                     Thread.sleep(POLL_MILLIS);
                 }
             }
@@ -158,9 +161,9 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** Returns false if the stream has failed. On a busy machine, the scratch cluster may lose its leader. */
-    private boolean runSession(ScratchStream leader, WarmUpPace pace, int end) throws InterruptedException {
+    private boolean runSession(ScratchStream leader, int burst, WarmUpPace pace, int end) throws InterruptedException {
         try (leader) {
-            ScratchSession session = new ScratchSession(leader, rounds < BURST_ROUNDS ? LARGE_BURST : SMALL_BURST);
+            ScratchSession session = new ScratchSession(leader, burst);
             session.open();
             for (; rounds < end && awaitTurn(pace); rounds++) {
                 session.round();
