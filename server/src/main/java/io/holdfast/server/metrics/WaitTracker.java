@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.metrics;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -22,7 +22,7 @@ public final class WaitTracker {
     private static final long IDLE = Long.MIN_VALUE;
 
     private final LongSupplier nanos;
-    private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+    private final List<Wait> waits = new CopyOnWriteArrayList<>();
     private final ThreadLocal<Wait> ofThread = ThreadLocal.withInitial(this::register);
     private long slowest;
     private long slowestAt;

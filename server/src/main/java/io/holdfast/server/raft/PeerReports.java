@@ -2,6 +2,7 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.server.raft.StalenessTracker.LeaderReport;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -57,13 +58,15 @@ final class PeerReports {
         if (needed == 0) {
             return OptionalLong.of(nowNanos);
         }
-        return others.stream()
-                .map(followers::get)
-                .filter(report -> report != null && report.term() == term)
-                .mapToLong(report -> nowNanos - report.nanos())
-                .sorted()
-                .skip(needed - 1)
-                .map(age -> nowNanos - age)
-                .findFirst();
+        long[] ages = new long[others.size()];
+        int count = 0;
+        for (RaftPeerId other : others) {
+            Report report = followers.get(other);
+            if (report != null && report.term() == term) {
+                ages[count++] = nowNanos - report.nanos();
+            }
+        }
+        Arrays.sort(ages, 0, count);
+        return count < needed ? OptionalLong.empty() : OptionalLong.of(nowNanos - ages[needed - 1]);
     }
 }

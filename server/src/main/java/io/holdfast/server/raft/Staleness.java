@@ -26,6 +26,9 @@ public final class Staleness {
      */
     public long leadersCommit() {
         RaftPeerId leader = division.getInfo().getLeaderId();
+        if (division.getId().equals(leader)) {
+            return division.getRaftLog().getLastCommittedIndex();
+        }
         StalenessTracker.LeaderReport report =
                 reports.ofLeader(division.getInfo().getCurrentTerm());
         if (report != null) { // Ratis ignores the commit index in a request that does not fit its log

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.gateway.stream;
 
+import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.server.gateway.log.Confirmations;
 import io.holdfast.server.gateway.log.LeaderTerm;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,12 +73,17 @@ final class Notices {
 
     /** Reads the current facts, and sends them to the clients that wait for Welcome. */
     void tick(LeaderTerm term, long now) {
-        Notice facts = Notice.newBuilder()
-                .addAllMembers(directory.members())
-                .setConfirmMillis(confirmations.recentMillis())
-                .build();
-        if (!facts.equals(current)) { // each keep-alive compares them, which is fast for the same object
-            current = facts;
+        List<Member> members = directory.members();
+        int millis = confirmations.recentMillis();
+        // Each keep-alive compares the facts, which is fast for the same object.
+        if (millis != current.getConfirmMillis() || !members.equals(current.getMembersList())) {
+            current = Notice.newBuilder()
+                    .addAllMembers(members)
+                    .setConfirmMillis(millis)
+                    .build();
+        }
+        if (waiting.isEmpty()) {
+            return; // the set keeps the capacity of its largest burst, and an iterator visits all of it
         }
         waiting.removeIf(listener -> listener.stream.session() != null);
         for (Listener listener : waiting) {
