@@ -127,15 +127,22 @@ public final class WarmUp implements AutoCloseable {
         try (ScratchCluster cluster = startCluster(() -> new ScratchCluster(folder, MARK))) {
             while (rounds < maxRounds && awaitTurn(pace)) {
                 int session = rounds / ROUNDS_PER_SESSION;
-                boolean isFirstPhase = rounds < maxRounds * FIRST_PHASE_PERCENT / 100;
-                Optional<ScratchStream> leader = cluster.connect(/* isGrpc= */ !isFirstPhase && session % 4 == 1);
+                int burst = isFirstPhase(rounds, maxRounds) ? LARGE_BURST : SMALL_BURST;
+                Optional<ScratchStream> leader = cluster.connect(isGrpc(rounds, maxRounds));
                 int end = Math.min(maxRounds, (session + 1) * ROUNDS_PER_SESSION);
-                if (leader.isEmpty()
-                        || !runSession(leader.get(), isFirstPhase ? LARGE_BURST : SMALL_BURST, pace, end)) {
+                if (leader.isEmpty() || !runSession(leader.get(), burst, pace, end)) {
                     Thread.sleep(POLL_MILLIS);
                 }
             }
         }
+    }
+
+    private static boolean isFirstPhase(int round, int maxRounds) {
+        return round < maxRounds * FIRST_PHASE_PERCENT / 100;
+    }
+
+    static boolean isGrpc(int round, int maxRounds) {
+        return !isFirstPhase(round, maxRounds) && round / ROUNDS_PER_SESSION % 4 == 1;
     }
 
     /** Source of scratch clusters with new ports. */

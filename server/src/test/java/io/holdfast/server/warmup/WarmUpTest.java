@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,10 @@ class WarmUpTest {
     void warmUp_runsItsRounds_andLeavesNothing() throws IOException {
         System.gc(); // the garbage of other tests must not look like a full heap
 
-        int rounds = WarmUp.ROUNDS_PER_SESSION + 3; // over both transports
+        int rounds = WarmUp.ROUNDS_PER_SESSION + 3;
+        assertThat(WarmUp.isGrpc(rounds - 1, rounds))
+                .as("both transports are used")
+                .isTrue();
 
         assertThat(new WarmUp(config(Map.of()), () -> true, () -> 0).run(LONG, rounds))
                 .isEqualTo(rounds);
@@ -106,6 +110,13 @@ class WarmUpTest {
                 .isZero();
 
         assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
+    }
+
+    @Test
+    void grpc_getsAQuarterOfTheRounds_afterTheFirstPhase() {
+        assertThat(IntStream.range(0, 4_000).filter(round -> WarmUp.isGrpc(round, 4_000)))
+                .hasSizeBetween(900, 1_000)
+                .allMatch(round -> round >= 200);
     }
 
     @Test
