@@ -18,11 +18,14 @@ final class NewTables {
     /** Number of new tables from which RocksDB merges them into the next level. More would slow down reads. */
     static final int MOST = 8;
 
-    /** Ratio of the next level to the new tables below which they are left to RocksDB. */
+    /** Ratio of a large next level to the new tables below which they are left to RocksDB. */
     private static final int LEAST_RATIO = 3;
 
     /** Bytes that one merge may read. The caller waits for it. */
     private static final long MOST_BYTES = 8L << 20;
+
+    /** Bytes up to which merges are cheap. Above, each merge rewrites the same few small tables. */
+    private static final long CHEAP_BYTES = 3 * MOST_BYTES;
 
     private NewTables() {}
 
@@ -48,7 +51,7 @@ final class NewTables {
         long delayed = waiting.stream().mapToLong(SstFileMetaData::size).sum()
                 + db.getLongProperty("rocksdb.live-blob-file-size");
         List<String> files = newest(waiting);
-        if (waiting.size() < MOST - 1 || LEAST_RATIO * delayed > next || files.size() < 2) {
+        if (waiting.size() < MOST - 1 || delayed > mostDelayed(next) || files.size() < 2) {
             return;
         }
         try (CompactionOptions options = new CompactionOptions().setCompression(CompressionType.LZ4_COMPRESSION)) {
@@ -56,6 +59,11 @@ final class NewTables {
         } catch (RocksDBException e) {
             // Either RocksDB merges these tables itself, or it reports a failure of the disk at the next write.
         }
+    }
+
+    /** Returns how many bytes may wait above a level with that many bytes. */
+    static long mostDelayed(long level) {
+        return Math.max(level / LEAST_RATIO, Math.min(level, CHEAP_BYTES));
     }
 
     /** Returns the newest two tables, and each further one that is no larger than the newer ones together. */

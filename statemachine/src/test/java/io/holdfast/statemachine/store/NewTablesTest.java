@@ -36,10 +36,11 @@ class NewTablesTest {
     private int checkpoints;
 
     @Test
-    void smallTables_areMergedWithEachOther_untilTheyAreAThirdOfTheNextLevel() throws IOException {
+    void smallTables_areMergedWithEachOther_untilTheyAreAsLargeAsTheNextLevel() throws IOException {
         try (Store store = RocksStore.open(folder.resolve("store"))) {
             Path large = fill(store);
 
+            changeAndCheckpoint(store, ROWS / 2, 100); // more than a third of the level
             for (int i = 0; i < 3 * NewTables.MOST; i++) {
                 changeAndCheckpoint(store, FEW_ROWS, 100);
                 assertThat(tables()).hasSizeLessThan(1 + NewTables.MOST).contains(large);
@@ -47,11 +48,17 @@ class NewTablesTest {
             assertThat(StateDigest.of(store)).isEqualTo(StateDigest.of(model));
 
             for (int i = 0; i < NewTables.MOST; i++) {
-                changeAndCheckpoint(store, ROWS / 2, 100);
+                changeAndCheckpoint(store, ROWS, 100);
             }
             await().until(() -> !Files.exists(large));
             assertThat(StateDigest.of(store)).isEqualTo(StateDigest.of(model));
         }
+    }
+
+    @Test
+    void delayedBytes_fallToAThirdOfALargeLevel() {
+        assertThat(Stream.of(0L, 10L, 48L, 96L).map(mebibytes -> NewTables.mostDelayed(mebibytes << 20) >> 20))
+                .containsExactly(0L, 10L, 24L, 32L);
     }
 
     @Test
