@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /** Creates the status of a node. */
 final class StatusReport {
-    /** Time for which the sizes on disk are reused, because reading them visits every file. */
-    private static final Duration SIZES_AGE = Duration.ofSeconds(1);
+    /** Least time between two readings of the sizes on disk, because each visits every file. */
+    private static final Duration SIZES_PERIOD = Duration.ofSeconds(1);
 
     private final NodeConfig config;
     private final NodeInfo node;
@@ -33,7 +33,7 @@ final class StatusReport {
         this.gateway = gateway;
         this.disk = disk;
         this.memberDisks = memberDisks;
-        this.reading = new DiskReading("sizes-" + config.self().name(), SIZES_AGE, this::readSizes);
+        this.reading = new DiskReading("sizes-" + config.self().name(), SIZES_PERIOD, this::readSizes);
     }
 
     private void readSizes() {

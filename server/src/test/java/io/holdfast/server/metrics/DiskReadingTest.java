@@ -3,6 +3,8 @@ package io.holdfast.server.metrics;
 
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -46,5 +48,25 @@ class DiskReadingTest {
         reading.refresh(false);
 
         assertThat(updates).hasValue(1);
+    }
+
+    @Test
+    void caller_waitsForAnUpdate_onlyIfTheFiguresAreTwoPeriodsOld() {
+        AtomicInteger clock = new AtomicInteger();
+        AtomicInteger updates = new AtomicInteger();
+        Runnable update = () -> {
+            if (updates.incrementAndGet() > 1) {
+                throw new IllegalStateException("seen by a caller that waits");
+            }
+        };
+        DiskReading reading = new DiskReading("reading", Duration.ofNanos(10), update, clock::get);
+        reading.refresh(false);
+
+        clock.set(19);
+        reading.refresh(false);
+        await().until(() -> updates.get() == 2);
+
+        clock.set(20);
+        assertThatThrownBy(() -> reading.refresh(false)).hasMessage("seen by a caller that waits");
     }
 }
