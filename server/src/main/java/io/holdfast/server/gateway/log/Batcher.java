@@ -2,6 +2,7 @@
 package io.holdfast.server.gateway.log;
 
 import io.holdfast.protocol.SessionId;
+import io.holdfast.server.gateway.log.BatchesInFlight.Flight;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
 import io.holdfast.server.threads.NodeThreads;
@@ -28,21 +29,12 @@ import org.jspecify.annotations.Nullable;
  * their order with commands.
  */
 public final class Batcher implements AutoCloseable {
-    /**
-     * Maximum of entries in flight while the next batch is not full: one is applied while the other is replicated. An
-     * entry costs the cluster far more than a command in it, so more and smaller entries lower the throughput.
-     */
-    private static final int MAX_IN_FLIGHT_UNTIL_FULL = 2;
-
-    /** Number of further entries in each round trip of a slow network, where entries in flight mostly wait. */
-    private static final int ENTRIES_PER_ROUND_TRIP = 6;
-
     /** Number of small entries that have the bytes of a full one. Twice as many entries may be in flight if small. */
     private static final int SMALL_PER_FULL = 16;
 
     private final Leadership leadership;
     private final BatchMetrics metrics;
-    private final int maxInFlight;
+    private final BatchesInFlight inFlight;
     private final int maxBytes;
     private final String name;
 
@@ -71,15 +63,7 @@ public final class Batcher implements AutoCloseable {
     /** True while a batch without an entry is in flight. */
     private boolean confirming;
 
-    /** Time between such further entries; 0 on a fast network. */
-    private long spacingNanos;
-
-    private long appendedAt;
     private boolean awaitsSpacing;
-    private int inFlight;
-    /** Estimated units of work of the entries in flight. One large item can have those of several budgets. */
-    private long workInFlight;
-
     private boolean closed;
 
     /** Contents of one entry. It receives the results of the entry, as the listener of its {@link LogBatch}. */
@@ -93,13 +77,14 @@ public final class Batcher implements AutoCloseable {
         LogBatch toBatch(int version);
     }
 
-    /** Batch for the log of the current term, with its work and the shares of windows to release after it. */
-    private record Filled(ReplicatedLog log, LogBatch batch, long work, List<WindowShare> shares, boolean isEntry) {}
+    /** Batch for the log of the current term, with the shares of windows to release after it. */
+    private record Filled(
+            ReplicatedLog log, LogBatch batch, Flight flight, List<WindowShare> shares, boolean isEntry) {}
 
     public Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, MeterRegistry registry) {
         this.leadership = leadership;
         this.metrics = new BatchMetrics(registry, leadership.pace());
-        this.maxInFlight = maxInFlight;
+        this.inFlight = new BatchesInFlight(maxInFlight, leadership.pace());
         this.maxBytes = maxBytes;
         this.name = name;
         this.estimates = leadership.pace().estimates();
@@ -147,7 +132,7 @@ public final class Batcher implements AutoCloseable {
 
     /** Adapts the entries in flight to the current value of {@link ReplicatedLog#networkNanos}. */
     public synchronized void adaptTo(long networkNanos) {
-        spacingNanos = networkNanos / ENTRIES_PER_ROUND_TRIP;
+        inFlight.adaptTo(networkNanos);
         awaitsSpacing = false;
         signal();
     }
@@ -199,7 +184,7 @@ public final class Batcher implements AutoCloseable {
 
     /** Returns whether no entry is in flight or about to be appended. Requests that cause no entry may still wait. */
     public synchronized boolean isIdle() {
-        return inFlight == 0 && !due;
+        return inFlight.isEmpty() && !due;
     }
 
     public synchronized long queuedBytes() {
@@ -255,29 +240,22 @@ public final class Batcher implements AutoCloseable {
 
     private boolean mayAppend() {
         if (confirming || !needsEntry()) {
-            return inFlight == 0;
+            return inFlight.isEmpty();
         }
-        return inFlight < maxInFlight && (inFlight < MAX_IN_FLIGHT_UNTIL_FULL || (isFull() && hasBudget()));
-    }
-
-    /** Returns whether a further entry would be applied soon. On a slow network, entries in flight mostly travel. */
-    private boolean hasBudget() {
-        EntryPace pace = leadership.pace();
-        return spacingNanos > 0
-                || (workInFlight < (long) maxInFlight * pace.units()
-                        && inFlight * pace.busyNanos() < maxInFlight * EntryPace.ENTRY_NANOS);
+        // Until the followers can take it, a batch stays open for further requests.
+        boolean staysOpen = inFlight.occupyFollowers() && !isFull() && !entryDue && !held;
+        return !staysOpen && inFlight.hasRoom(isFull());
     }
 
     private boolean isFull() {
         return overflowed || queue.bytes() >= maxBytes || queue.size() >= BatchRoom.MAX_REQUESTS;
     }
 
-    /** Returns whether a slow network has room for an entry, when the spacing after the last one has passed. */
     private boolean mayAppendSpaced() {
-        if (spacingNanos == 0 || confirming || held || queuedForEntry == 0 || isFull()) {
+        if (confirming || held || queuedForEntry == 0 || isFull()) {
             return false;
         }
-        return inFlight < (queue.bytes() <= maxBytes / SMALL_PER_FULL ? 2 * maxInFlight : maxInFlight);
+        return inFlight.hasSpacedRoom(queue.bytes() <= maxBytes / SMALL_PER_FULL);
     }
 
     private void run(Function<LeaderTerm, Batch> batches) {
@@ -308,6 +286,11 @@ public final class Batcher implements AutoCloseable {
         }
     }
 
+    private synchronized void committed(Flight flight) {
+        inFlight.committed(flight);
+        signal();
+    }
+
     private void completed(Filled entry, long began, @Nullable Throwable failure) {
         if (failure != null) {
             leadership.endStreams(); // later requests may follow a lost one, and must not be appended
@@ -315,8 +298,7 @@ public final class Batcher implements AutoCloseable {
             metrics.applied(System.nanoTime() - began);
         }
         synchronized (this) {
-            inFlight--;
-            workInFlight -= entry.work();
+            inFlight.remove(entry.flight());
             confirming = false;
             signal();
         }
@@ -337,6 +319,8 @@ public final class Batcher implements AutoCloseable {
         } else {
             queue.fill(units, room::add);
         }
+        Flight flight = inFlight.add(room.work(), System.nanoTime());
+        next.add(new GatewayRequest.CommitCallback(() -> committed(flight)));
         List<WindowShare> shares = fill(next, room);
         LogBatch batch = next.toBatch(leadership.version());
         // Queries must find the effects of timers that are due, for example of an expiry.
@@ -345,10 +329,7 @@ public final class Batcher implements AutoCloseable {
         entryDue = false;
         overflowed = !queue.isEmpty() && !held;
         due = overflowed;
-        inFlight++;
-        workInFlight += room.work();
-        appendedAt = System.nanoTime();
-        return new Filled(term.log(), batch, room.work(), shares, !confirming);
+        return new Filled(term.log(), batch, flight, shares, !confirming);
     }
 
     /** Moves the callbacks and the chosen requests to a batch, and returns the shares of these requests. */
@@ -372,7 +353,7 @@ public final class Batcher implements AutoCloseable {
     private @Nullable LeaderTerm awaitTurn() throws InterruptedException {
         while (!closed) {
             awaitsSpacing = due && mayAppendSpaced();
-            long left = awaitsSpacing ? spacingNanos - (System.nanoTime() - appendedAt) : Long.MAX_VALUE;
+            long left = awaitsSpacing ? inFlight.spacingLeft(System.nanoTime()) : Long.MAX_VALUE;
             boolean hasTurn = left <= 0 || (due && mayAppend());
             boolean mayWait = hasTurn && queuedForEntry > 0 && !entryDue && !held && !isFull();
             long delay = callers.delay(System.nanoTime(), mayWait);

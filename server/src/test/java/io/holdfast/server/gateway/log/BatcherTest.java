@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BatcherTest {
     private static final int IN_FLIGHT = 2;
@@ -85,9 +87,16 @@ class BatcherTest {
         return new GatewayRequest.Append(LogItem.newBuilder().setOpen(open).build(), bytes);
     }
 
-    private List<Integer> nextBatch() throws InterruptedException {
+    private LogBatch uncommittedBatch() throws InterruptedException {
         LogBatch batch = appended.poll(10, TimeUnit.SECONDS);
         assertThat(batch).as("a batch was appended").isNotNull();
+        return batch;
+    }
+
+    /** Commits the next batch, and returns its items. */
+    private List<Integer> nextBatch() throws InterruptedException {
+        LogBatch batch = uncommittedBatch();
+        batch.listener().onCommitted();
         return batch.entry().getItemsList().stream()
                 .map(item -> Integer.parseInt(item.getOpen().getClientName()))
                 .toList();
@@ -120,6 +129,50 @@ class BatcherTest {
         assertThat(batcher.isIdle()).isFalse();
         apply();
         eventually("it is idle", Duration.ofSeconds(10), batcher::isIdle);
+    }
+
+    @Test
+    void batch_staysOpen_untilThePreviousEntryIsCommitted() throws InterruptedException {
+        batcher.add(work(1));
+        LogBatch first = uncommittedBatch();
+        batcher.add(work(2));
+        requireNoBatch();
+        batcher.add(work(3));
+
+        first.listener().onCommitted();
+
+        assertThat(nextBatch()).containsExactly(2, 3);
+    }
+
+    @Test
+    void openBatch_ignoresAnOlderEntry_andFollowsAFailedOne() throws InterruptedException {
+        batcher.add(work(1));
+        commitNextBatch();
+        batcher.add(work(2));
+        uncommittedBatch();
+        batcher.add(work(3));
+        apply();
+        requireNoBatch();
+
+        oldest().completeExceptionally(new IllegalStateException("not the leader"));
+
+        assertThat(nextBatch()).containsExactly(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "pulse", "slow network"})
+    void openBatch_needsNoCommit(String cause) throws InterruptedException {
+        batcher.add(work(1));
+        uncommittedBatch();
+        batcher.add(work(2));
+
+        switch (cause) {
+            case "full" -> batcher.add(work(3, MAX_BYTES));
+            case "pulse" -> batcher.pulse();
+            default -> batcher.adaptTo(TimeUnit.DAYS.toNanos(1));
+        }
+
+        assertThat(nextBatch()).containsExactly(2);
     }
 
     @Test
@@ -255,9 +308,7 @@ class BatcherTest {
     }
 
     private void commitNextBatch() throws InterruptedException {
-        LogBatch batch = appended.poll(10, TimeUnit.SECONDS);
-        assertThat(batch).as("a batch was appended").isNotNull();
-        batch.listener().onCommitted();
+        uncommittedBatch().listener().onCommitted();
     }
 
     @Test

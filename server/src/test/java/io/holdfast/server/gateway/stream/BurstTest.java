@@ -285,11 +285,8 @@ class BurstTest {
             var each = Requests.integer(key);
             bystander.call(number -> Requests.put(number, dict, each, large));
         }
-        for (int entries = 1; entries <= 2; entries++) { // so that the removals wait for one batch
-            int appended = entries;
-            busy.get(1).send(1, number -> Requests.request(Requests.add(number, value, 1)));
-            await().until(() -> inFlight.size() >= appended);
-        }
+        busy.get(1).send(1, number -> Requests.request(Requests.add(number, value, 1)));
+        await().until(() -> !inFlight.isEmpty()); // so that the removals wait for one batch
         client.send(count, number -> Requests.request(remove.apply(number)));
         return number -> Requests.request(remove.apply(number));
     }
