@@ -24,6 +24,7 @@ import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The stream of a session to one node. */
 final class Connection extends NodeStream<ClientFrame, ServerFrame> {
@@ -67,7 +68,11 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     private volatile long lastMessageAt;
     private volatile long received;
 
-    private Connection(
+    // Only the thread of the transport uses the following fields.
+    private boolean hasWelcome;
+    private @Nullable Notice lastNotice;
+
+    Connection(
             Route route,
             Channels channels,
             ConnectProgress progress,
@@ -197,10 +202,13 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
             lastMessageAt = nanoTime.getAsLong();
         }
         switch (frame.getFrameCase()) {
-            case NOTICE -> events.notice(this, frame.getNotice());
+            case NOTICE -> noticeReceived(frame.getNotice());
             case RESULTS -> events.results(this, frame.getResults());
             case KEEP_ALIVE -> events.keepAliveAnswered(this, frame.getKeepAlive());
-            case WELCOME -> events.welcome(this, frame.getWelcome());
+            case WELCOME -> {
+                hasWelcome = true;
+                events.welcome(this, frame.getWelcome());
+            }
             case NOT_LEADER -> events.notLeader(this, frame.getNotLeader());
             case SESSION_ENDED ->
                 events.sessionEnded(this, frame.getSessionEnded().getReason());
@@ -208,6 +216,14 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
             case FRAME_NOT_SET -> {
                 // ignore frames that only newer servers send
             }
+        }
+    }
+
+    /** Drops a repeated notice, which would wake the session thread. Before Welcome, each one extends the wait. */
+    private void noticeReceived(Notice notice) {
+        if (!notice.equals(lastNotice)) {
+            events.notice(this, notice);
+            lastNotice = hasWelcome ? notice : null;
         }
     }
 
