@@ -9,7 +9,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.buffer.PooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -49,12 +48,7 @@ public final class NettyChannels implements Channels {
      */
     private static final ByteBufAllocator BUFFERS = new UnpooledByteBufAllocator(true, true);
 
-    /**
-     * Allocator for plain frames, which only event loops use. It has one arena of each kind, chunks of 256 KiB, and
-     * no caches in threads.
-     */
-    private static final ByteBufAllocator PLAIN_BUFFERS =
-            new PooledByteBufAllocator(true, 1, 1, 8 << 10, 5, 0, 0, false);
+    private static final ByteBufAllocator PLAIN_BUFFERS = new PlainBuffers();
 
     private final DeclinedRoutes declined = new DeclinedRoutes();
     private final ClientThreads threads = new ClientThreads(null);

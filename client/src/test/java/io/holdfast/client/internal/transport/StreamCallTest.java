@@ -117,6 +117,26 @@ class StreamCallTest {
         }
     }
 
+    @Test
+    void longFrame_isComplete_afterSmallOnesHaveShrunkTheBuffer() throws Exception {
+        begin();
+        try (Socket node = accept(true)) {
+            node.setTcpNoDelay(true);
+            send(node, PlainFrames.PING, new byte[0]);
+            Random random = new Random(57);
+            for (int nonce = 1; nonce <= 2_000; nonce++) {
+                if (nonce % 100 == 0) {
+                    send(node, (byte) 'X', new byte[random.nextInt(1 << (nonce / 100))]);
+                }
+                send(
+                        node,
+                        PlainFrames.MESSAGE,
+                        KeepAliveAnswer.newBuilder().setNonce(nonce).build().toByteArray());
+                assertThat(events.take()).isEqualTo("answer " + nonce);
+            }
+        }
+    }
+
     /** The socket takes only a part of one small frame. Its rest and the later frames wait for the event loop. */
     @Test
     void messages_keepTheirOrder_whileTheSocketIsFull() throws Exception {
