@@ -70,7 +70,11 @@ final class OrdinaryUse {
     @Option(names = "--idle", paramLabel = "SECONDS", description = "The time from the start of a cluster to its load.")
     private int idleSeconds;
 
-    @Option(names = "--preload", paramLabel = "SECONDS", description = "The duration of a full load that comes first.")
+    @Option(
+            names = "--preload",
+            paramLabel = "SECONDS",
+            description =
+                    "The duration of puts and locks of four callers, before each load. --curve warms keys itself.")
     private int preloadSeconds;
 
     @Option(names = "--keys", paramLabel = "N", description = "The number of keys of async.")
