@@ -221,7 +221,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
     /** Drops a repeated notice, which would wake the session thread. Before Welcome, each one extends the wait. */
     private void noticeReceived(Notice notice) {
-        if (!notice.equals(lastNotice)) {
+        if (lastNotice == null || !notice.equals(lastNotice)) {
             events.notice(this, notice);
             lastNotice = hasWelcome ? notice : null;
         }
