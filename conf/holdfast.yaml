@@ -118,8 +118,8 @@ raft:
   # the mean of both. A leader whose disk makes no progress for election-max resigns.
   #election-min: 500ms
   #election-max: 1s
-  # Log entries that the leader replicates at the same time. It uses more than two only while entries are full, or if a
-  # round trip between nodes takes 10 ms or more. Then it uses twice as many for small entries.
+  # Log entries that the leader replicates or applies at a time. It uses more than two only while entries are full, or
+  # if a round trip between nodes takes 10 ms or more. Then it uses twice as many for small entries.
   #entries-in-flight: 4
   # Maximum size of a log entry, at most 1MiB. Commands that arrive while entries are in flight form the next entry.
   #entry-bytes: 1MiB

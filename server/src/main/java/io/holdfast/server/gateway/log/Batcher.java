@@ -243,7 +243,7 @@ public final class Batcher implements AutoCloseable {
             return inFlight.isEmpty();
         }
         // Until the followers can take it, a batch stays open for further requests.
-        boolean staysOpen = inFlight.occupyFollowers() && !isFull() && !entryDue && !held;
+        boolean staysOpen = inFlight.areFollowersBusy() && !isFull() && !entryDue && !held;
         return !staysOpen && inFlight.hasRoom(isFull());
     }
 

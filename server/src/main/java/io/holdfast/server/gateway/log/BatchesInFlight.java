@@ -67,8 +67,8 @@ final class BatchesInFlight {
         return count == 0;
     }
 
-    /** Returns whether another entry would wait in the log. On a fast network, followers take one request at a time. */
-    boolean occupyFollowers() {
+    /** Returns whether another entry would wait in the log. On a fast network, followers take one append at a time. */
+    boolean areFollowersBusy() {
         return isLatestUncommitted && spacingNanos == 0;
     }
 
