@@ -18,6 +18,9 @@ final class Balancer implements AutoCloseable {
     private final List<Link> open = new CopyOnWriteArrayList<>();
     private volatile IntSupplier ports;
 
+    /** Delay of each of the first three answers of a connection. */
+    volatile long handshakeNanos;
+
     /** Connection of a client. */
     static final class Link {
         private final Socket client;
@@ -97,7 +100,8 @@ final class Balancer implements AutoCloseable {
         boolean isRequest = from == link.client;
         byte[] buffer = new byte[8 << 10];
         try {
-            for (int count; (count = from.getInputStream().read(buffer)) > 0; ) {
+            for (int count, reads = 0; (count = from.getInputStream().read(buffer)) > 0; reads++) {
+                LockSupport.parkNanos(isRequest || reads >= 3 ? 0 : handshakeNanos);
                 if (!(isRequest ? link.dropsRequests : link.dropsAnswers)) {
                     to.getOutputStream().write(buffer, 0, count);
                 }

@@ -2,6 +2,7 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.TlsOptions;
@@ -204,6 +205,20 @@ class OneAddressIT {
             held.release();
             assertThat(attempts).hasValueGreaterThan(1);
             assertThat(detours).hasValue(0);
+        }
+    }
+
+    @Test
+    void client_keepsItsLock_ifTheHandshakesTogetherExceedTheLimitOfHello() throws InterruptedException {
+        try (HoldfastClient client = connect()) {
+            var held = client.lock("distant").acquire();
+            balancer.handshakeNanos = TimeUnit.MILLISECONDS.toNanos(260);
+
+            balancer.cut();
+
+            assertThatCode(held::release).doesNotThrowAnyException();
+        } finally {
+            balancer.handshakeNanos = 0;
         }
     }
 

@@ -20,6 +20,9 @@ final class HelloLimits {
 
     private static final long MOST_MILLIS = 3_000;
 
+    /** Time up to which received bytes prolong an attempt. A node that does not read still sends pings. */
+    private static final long HANDSHAKES_MILLIS = 1_500;
+
     private final SessionKeeper keeper;
     private boolean isLeaderGone;
 
@@ -59,6 +62,20 @@ final class HelloLimits {
 
     /** Returns the time until the next check of an attempt that has reached its limit; not positive if it must end. */
     long extend(Connection attempt, long now) {
+        long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt()) - (now - attempt.helloAt());
+        return left > 0 ? left : extendIfIdle(attempt, now);
+    }
+
+    /**
+     * Returns the limit of an attempt that has received its last bytes at that age; 0 if it has received none. A relay,
+     * TLS and the offer each take a round trip, and a new attempt would repeat them.
+     */
+    static long afterBytes(long age) {
+        long limit = age + TimeUnit.MILLISECONDS.toNanos(RESUME_MILLIS);
+        return age > 0 ? Math.min(limit, TimeUnit.MILLISECONDS.toNanos(HANDSHAKES_MILLIS)) : 0;
+    }
+
+    private long extendIfIdle(Connection attempt, long now) {
         Lease lease = attempt.session().lease();
         if (lease == null || !isLeaderGone || hasWaited || !mayWaitFor(attempt)) {
             return 0;
