@@ -127,7 +127,9 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         this.notifier = new SessionStateNotifier(callbacks);
         listeners.forEach(this::addListener);
         this.keeper = new SessionKeeper(options, channels, notifier);
-        this.staleReads = new StaleReads(channels, keeper);
+        this.staleReads = new StaleReads(
+                () -> new NettyChannels("holdfast-stale-io-" + options.clientName(), options.observers(), security),
+                keeper);
         this.executor = new CommandExecutor(keeper, callbacks, staleReads);
         this.codec = standard.boundTo(new ReferenceCache(executor.client()::idOf, this::resolve));
         this.watches = Watches.create(

@@ -41,6 +41,7 @@ class ClientThreadsTest {
                         .connect();
                 LockHandle unused = client.lock("lock").acquire();
                 client.value("value", Typecode.INT64, 0L).setAsync(1L).get(20, TimeUnit.SECONDS);
+                client.event("event").isSetStale();
                 if (interrupted) {
                     Thread.currentThread().interrupt();
                 }

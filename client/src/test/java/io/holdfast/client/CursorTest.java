@@ -53,7 +53,8 @@ class CursorTest {
                     Observers.NONE),
             channels,
             new SessionStateNotifier(callbacks));
-    private final CommandExecutor commands = new CommandExecutor(keeper, callbacks, new StaleReads(channels, keeper));
+    private final CommandExecutor commands =
+            new CommandExecutor(keeper, callbacks, new StaleReads(() -> channels, keeper));
 
     @BeforeEach
     void start() throws InterruptedException {

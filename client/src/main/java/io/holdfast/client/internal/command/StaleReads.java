@@ -32,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,17 +48,20 @@ public final class StaleReads implements AutoCloseable {
 
     private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final Channels channels;
+    private final Supplier<Channels> factory;
     private final SessionKeeper keeper;
     private final Map<Route, Node> open = new ConcurrentHashMap<>();
     private final Map<Route, Long> timedOutAt = new ConcurrentHashMap<>();
     private final AtomicInteger turn = new AtomicInteger();
     private volatile boolean closed;
 
+    /** Null before the first read. Guarded by this object. */
+    private @Nullable Channels channels;
+
     /** A node with an open channel. */
-    private record Node(ManagedChannel channel, ConnectProgress progress) {
+    private record Node(Channels channels, ManagedChannel channel, ConnectProgress progress) {
         /** Returns the reason why a call to the node has failed. */
-        String failure(Channels channels, Status status) {
+        String failure(Status status) {
             boolean isOpen = channel.getState(false) == ConnectivityState.READY;
             return channels.failure(status, isOpen ? ConnectProgress.Step.OPEN : progress.step());
         }
@@ -74,10 +78,12 @@ public final class StaleReads implements AutoCloseable {
     /**
      * Creates the stale reads of a client.
      *
+     * @param factory creates the transport for the first read. On the session's event loop, the classes of gRPC and
+     *     large answers would delay keep-alives.
      * @param keeper provides the addresses of the nodes and the cluster of the client
      */
-    public StaleReads(Channels channels, SessionKeeper keeper) {
-        this.channels = channels;
+    public StaleReads(Supplier<Channels> factory, SessionKeeper keeper) {
+        this.factory = factory;
         this.keeper = keeper;
     }
 
@@ -142,7 +148,7 @@ public final class StaleReads implements AutoCloseable {
             failures.clusters.add(read.getCluster());
             failures.reasons.add(route + ": " + why);
         } catch (StatusRuntimeException e) {
-            failures.reasons.add(route + ": " + node.failure(channels, e.getStatus()) + " ("
+            failures.reasons.add(route + ": " + node.failure(e.getStatus()) + " ("
                     + Timeouts.words(System.nanoTime() - begun) + ")");
             if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
                 failures.mayPass = true;
@@ -215,7 +221,18 @@ public final class StaleReads implements AutoCloseable {
 
     private Node open(Route route) {
         ConnectProgress progress = new ConnectProgress();
-        return new Node(channels.open(route, progress), progress);
+        Channels transport = transport();
+        return new Node(transport, transport.open(route, progress), progress);
+    }
+
+    private synchronized Channels transport() {
+        if (closed) {
+            throw SessionKeeper.closedException();
+        }
+        if (channels == null) {
+            channels = factory.get();
+        }
+        return channels;
     }
 
     /** Closes a channel that has failed, because it would delay further attempts by its own backoff. */
@@ -228,7 +245,14 @@ public final class StaleReads implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        Channels used;
+        synchronized (this) {
+            closed = true;
+            used = channels;
+        }
         open.keySet().forEach(this::forget);
+        if (used != null) {
+            used.close();
+        }
     }
 }

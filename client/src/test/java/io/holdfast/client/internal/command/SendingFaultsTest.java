@@ -113,7 +113,7 @@ class SendingFaultsTest {
                         new SessionKeeper(options(cluster), channels, new SessionStateNotifier(callbacks))) {
             keeper.start();
             long session = keeper.session().id();
-            CommandExecutor executor = new CommandExecutor(keeper, callbacks, new StaleReads(channels, keeper));
+            CommandExecutor executor = new CommandExecutor(keeper, callbacks, new StaleReads(() -> channels, keeper));
             SharedValue<Long> counter = counter(executor);
             List<CompletableFuture<?>> all = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
@@ -162,7 +162,7 @@ class SendingFaultsTest {
                         new SessionKeeper(options(cluster), channels, new SessionStateNotifier(callbacks))) {
             keeper.start();
             SharedValue<Long> counter =
-                    counter(new CommandExecutor(keeper, callbacks, new StaleReads(channels, keeper)));
+                    counter(new CommandExecutor(keeper, callbacks, new StaleReads(() -> channels, keeper)));
             cluster.mute();
             transport = tasks::add;
 

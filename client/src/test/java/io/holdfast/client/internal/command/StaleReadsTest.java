@@ -9,6 +9,7 @@ import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.errors.ClientClosedException;
 import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.event.SharedEvent;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -95,6 +96,24 @@ class StaleReadsTest {
             Thread.currentThread().interrupt();
             assertThat(event.isSetStale().value()).isFalse();
             assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
+    void answer_isNotReadByTheEventLoopOfTheSession() throws Exception {
+        CompletableFuture<String> reader = new CompletableFuture<>();
+        try (cluster;
+                client;
+                HoldfastClient observed = cluster.client()
+                        .addObserver(operation -> result -> {
+                            if (operation.equals("rpc.StaleRead")) {
+                                reader.complete(Thread.currentThread().getName());
+                            }
+                        })
+                        .connect()) {
+            observed.event("e").isSetStale();
+
+            assertThat(reader.get()).doesNotStartWith("holdfast-io");
         }
     }
 
