@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 import signal
+import socket
+import time
 from contextlib import closing
 
 import pytest
@@ -56,6 +58,24 @@ def test_one_reachable_follower_is_enough(cluster, connect, name, monkeypatch):
     link.add_listener(lambda state: None)  # a session that rests has no second connection
     assert number(link.call(add(counter(link, name)))) == 1
     until(lambda: (heartbeat := link.keeper._heartbeat) and heartbeat._own_answer_at > 0)
+
+
+def test_attempt_outlasts_its_limit_while_bytes_arrive(link, name, monkeypatch):
+    def slow(*arguments):
+        attempts.append(stream := Stream(*arguments))
+        read, end = stream.wire.read, time.monotonic() + 0.8
+        stream.wire.read = lambda *limit: read(*limit) if time.monotonic() > end else time.sleep(0.05) or read(1)
+        return stream
+
+    def resumes_with_one_attempt():
+        attempts.clear()
+        link.keeper._stream.wire._socket.shutdown(socket.SHUT_RDWR)
+        link.call(add(value))
+        return len(attempts) == 1
+
+    attempts, value = [], counter(link, name)
+    monkeypatch.setattr(keeper, "Stream", slow)
+    assert any(resumes_with_one_attempt() for _ in range(5))  # a busy node can be silent for a whole limit
 
 
 def test_stale_read_uses_a_relay_after_a_balancer_has_failed(endpoints, connect, name, monkeypatch):

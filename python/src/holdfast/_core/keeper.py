@@ -26,6 +26,7 @@ from holdfast._core.wire import Bell, Route
 CLOSED = partial(errors.ClientClosedError, "The client is closed. A call in progress may or may not have taken effect.")
 _TICK_SECONDS = 0.1
 _CLOSE_SECONDS = 2.5
+_HANDSHAKES_SECONDS = 1.0  # until then, bytes restart the limit of Hello: a relay and TLS need round trips
 _RENEW_SECONDS = 1.0
 _MAX_LOST_RECEIVED = 32_768
 _MAX_KEPT_TAGS = 1_024
@@ -305,6 +306,8 @@ class Keeper:
     def _read(self, stream: Stream, frames: list[pb.ServerFrame]) -> None:
         if self._heartbeat:
             self._heartbeat.bytes_at = self._now
+        elif self._real - self._hello_at < _HANDSHAKES_SECONDS:
+            self._attempt_at = self._now
         for frame in frames:
             if self.session.ended:  # no caller may get a grant of an expired lease
                 self._lose("no leader has confirmed it for its time to live")
