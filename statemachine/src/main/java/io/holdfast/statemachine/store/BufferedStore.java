@@ -257,7 +257,7 @@ public final class BufferedStore implements Store {
         if (!buffer.isEmpty()) {
             List<Change> changes = new ArrayList<>(buffer.values());
             changes.replaceAll(Change::serialized);
-            changes.sort((one, other) -> one.key.compareTo(other.key)); // RocksDB inserts ascending keys faster
+            changes = ChangeOrder.sorted(changes);
             try {
                 store.write(changes);
             } catch (StoreException e) {

@@ -153,6 +153,15 @@ public final class Key implements Comparable<Key> {
         return place == 0 ? first : place == 1 ? second : read(bytes(), 1 + 8 * place);
     }
 
+    /** Returns the four bytes at an offset of 1, 5, 9 and so on. Bytes behind the end count as zeros. */
+    int intAt(int offset) {
+        if (offset >= HEAD_BYTES) {
+            return whole == null ? 0 : (int) (read(whole, offset) >>> Integer.SIZE);
+        }
+        long number = offset <= Long.BYTES ? first : second;
+        return (int) (offset % Long.BYTES == 1 ? number >>> Integer.SIZE : number);
+    }
+
     /** Returns the text behind the given number of numbers. */
     public String text(int numbers) {
         int from = 1 + 8 * numbers;

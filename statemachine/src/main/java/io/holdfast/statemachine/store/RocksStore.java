@@ -35,8 +35,6 @@ public final class RocksStore implements Store {
     static final int READS_PER_FILL = 16;
 
     private static final int FILES_OF_A_CHECKPOINT = 16;
-    /** Upper bound on the header of a write batch, and on that of each of its records. */
-    private static final int BATCH_OVERHEAD_BYTES = 12;
 
     static {
         RocksLibrary.load();
@@ -138,33 +136,14 @@ public final class RocksStore implements Store {
 
     @Override
     public void write(List<Change> changes) {
-        try (WriteBatch batch = new WriteBatch(reservedBytes(changes))) {
-            boolean removes = false;
-            for (Change change : changes) {
-                byte[] value = change.value();
-                if (value == null) {
-                    batch.delete(change.key());
-                    removes = true;
-                } else {
-                    batch.put(change.key(), value);
-                }
-            }
+        try (WriteBatch batch = WriteBatches.of(changes)) {
             db.write(writeOptions, batch);
-            if (removes) {
+            if (!hasGarbage && batch.hasDelete()) {
                 hasGarbage = true;
             }
-        } catch (RocksDBException e) {
+        } catch (IOException | RocksDBException e) {
             throw new StoreException("cannot write to the store: " + e.getMessage(), e);
         }
-    }
-
-    /** Returns the size of a batch with these changes. A batch that grows copies its contents several times. */
-    private static int reservedBytes(List<Change> changes) {
-        long bytes = BATCH_OVERHEAD_BYTES;
-        for (Change change : changes) {
-            bytes += BATCH_OVERHEAD_BYTES + change.bytes();
-        }
-        return (int) Math.min(bytes, Integer.MAX_VALUE);
     }
 
     @Override
