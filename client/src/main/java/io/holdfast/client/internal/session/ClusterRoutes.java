@@ -79,12 +79,17 @@ public record ClusterRoutes(
                 .map(Member::getAddress);
     }
 
-    /** Returns the routes that a watch tries, beginning with that to the leader. */
+    /**
+     * Returns the routes that a watch tries, beginning with that to the leader. A balancer may pass an attempt to a
+     * frozen node, so it gets further ones before the followers, which may be frozen or unreachable.
+     */
     public List<Route> forWatches() {
-        return Stream.of(List.of(toLeader()), toFollowers(), forReads())
+        List<Route> all = Stream.of(
+                        List.of(toLeader()), isIndirect() ? forReads() : List.<Route>of(), toFollowers(), forReads())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
+        return isIndirect() ? Stream.concat(Stream.of(toLeader()), all.stream()).toList() : all;
     }
 
     /** Returns the routes over which stale reads are spread. */
@@ -100,9 +105,11 @@ public record ClusterRoutes(
         List<String> others = addresses().stream()
                 .filter(address -> !proven.contains(address))
                 .toList();
-        return Stream.concat(
+        return Stream.of(
+                        Stream.of(Route.direct(session.entry())), // a balancer may choose another node now
                         others.stream().filter(address -> relays).map(session::onTo),
                         others.stream().filter(address -> !prefersRelays).map(Route::direct))
+                .flatMap(routes -> routes)
                 .toList();
     }
 }

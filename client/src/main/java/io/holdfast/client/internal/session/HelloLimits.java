@@ -4,6 +4,7 @@ package io.holdfast.client.internal.session;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.protocol.v1.NotLeader;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Time limits for the answer to {@code Hello}, in nanoseconds. Each notice of the leader restarts the limit.
@@ -20,8 +21,11 @@ final class HelloLimits {
 
     private static final long MOST_MILLIS = 3_000;
 
-    /** Time up to which received bytes prolong an attempt. A node that does not read still sends pings. */
-    private static final long HANDSHAKES_MILLIS = 1_500;
+    /** Round trips that the first limit allows. The first bytes arrive after two. */
+    private static final int ROUND_TRIPS = 3;
+
+    /** Factor up to which received bytes prolong the first limit. A node that does not read still sends pings. */
+    private static final int HANDSHAKES_FACTOR = 3;
 
     private final SessionKeeper keeper;
     private boolean isLeaderGone;
@@ -56,13 +60,21 @@ final class HelloLimits {
 
     /** Returns the limit of an attempt. It grows with the rounds in which no node has answered in time. */
     static long of(Connection attempt, int rounds) {
-        long first = attempt.session().key() != null ? RESUME_MILLIS : OPEN_MILLIS;
-        return TimeUnit.MILLISECONDS.toNanos(Math.min(MOST_MILLIS, first << Math.min(rounds, 3)));
+        long first = first(attempt.session().lease());
+        return Math.min(TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS), first << Math.min(rounds, 3));
+    }
+
+    /** Returns the limit in the first round. The lease is null for a new session. */
+    static long first(@Nullable Lease lease) {
+        long open = TimeUnit.MILLISECONDS.toNanos(OPEN_MILLIS);
+        long resume = TimeUnit.MILLISECONDS.toNanos(RESUME_MILLIS);
+        return lease == null ? open : Math.min(open, Math.max(resume, ROUND_TRIPS * lease.roundTripNanos()));
     }
 
     /** Returns the time until the next check of an attempt that has reached its limit; not positive if it must end. */
     long extend(Connection attempt, long now) {
-        long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt()) - (now - attempt.helloAt());
+        long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt(), of(attempt, 0))
+                - (now - attempt.helloAt());
         return left > 0 ? left : extendIfIdle(attempt, now);
     }
 
@@ -70,9 +82,8 @@ final class HelloLimits {
      * Returns the limit of an attempt that has received its last bytes at that age; 0 if it has received none. A relay,
      * TLS and the offer each take a round trip, and a new attempt would repeat them.
      */
-    static long afterBytes(long age) {
-        long limit = age + TimeUnit.MILLISECONDS.toNanos(RESUME_MILLIS);
-        return age > 0 ? Math.min(limit, TimeUnit.MILLISECONDS.toNanos(HANDSHAKES_MILLIS)) : 0;
+    static long afterBytes(long age, long firstLimit) {
+        return age > 0 ? Math.min(age + firstLimit, HANDSHAKES_FACTOR * firstLimit) : 0;
     }
 
     private long extendIfIdle(Connection attempt, long now) {

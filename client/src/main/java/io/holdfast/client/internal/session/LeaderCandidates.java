@@ -108,6 +108,9 @@ final class LeaderCandidates {
                 return false;
             }
             hint = new Hint(relayed, source);
+            if (!isSuspect(relayed, now) && !address.equals(routes().toLeader().address())) {
+                repeated = relayed; // a balancer may pass the attempt to the frozen node that this leader has replaced
+            }
         } else {
             boolean needsRelay = relays && unreachable.containsKey(address) && !isSuspect(relayed, now);
             hint = new Hint(needsRelay ? relayed : direct, source);

@@ -31,6 +31,7 @@ final class Lease {
     private volatile long lateAnswers;
     private long lastNonce;
     private Sent lastAnswered;
+    private long roundTripNanos = Long.MAX_VALUE;
 
     /** True if the session was used since the last keep-alive. It has no rest then, and accepts none. */
     private volatile boolean used = true;
@@ -99,11 +100,17 @@ final class Lease {
             if (sent.nonce() == nonce) {
                 lastAnswered = sent;
                 answersSinceRest++;
+                roundTripNanos = Math.min(roundTripNanos, now - sent.at());
                 if (sent.at() - validFrom > 0) {
                     validFrom = sent.at();
                 }
             }
         }
+    }
+
+    /** Returns the shortest time that the answer to a keep-alive has taken; 0 before the first one. */
+    synchronized long roundTripNanos() {
+        return roundTripNanos == Long.MAX_VALUE ? 0 : roundTripNanos;
     }
 
     /** Returns whether the session was not used since the keep-alive before this one. */

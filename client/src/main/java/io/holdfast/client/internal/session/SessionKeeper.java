@@ -298,7 +298,8 @@ public final class SessionKeeper implements AutoCloseable {
         if (closing) {
             closed.complete(null);
         } else {
-            lose("the cluster reported it as " + reason + ".");
+            boolean isUnknown = reason == SessionEnded.Reason.UNKNOWN;
+            lose("the cluster reported it as " + reason + (isUnknown ? ": it ended before the client returned." : "."));
         }
     }
 

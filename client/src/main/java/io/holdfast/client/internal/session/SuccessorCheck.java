@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class SuccessorCheck {
     private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** Round trips of TCP, a relay, TLS and the offer, and one to spare. */
+    private static final int CONNECT_ROUND_TRIPS = 5;
+
     private final SessionKeeper keeper;
     private final Channels channels;
     private final Connection.Events answers = new Answers();
@@ -47,7 +50,7 @@ final class SuccessorCheck {
         if (earlier != null
                 && routes.isIndirect()
                 && earlier.progress().step() != ConnectProgress.Step.OPEN
-                && now - earlier.helloAt() >= CONNECT_NANOS) {
+                && now - earlier.helloAt() >= connectNanos()) {
             earlier.progress().passOver();
             end();
         }
@@ -68,6 +71,11 @@ final class SuccessorCheck {
         } catch (IllegalArgumentException e) {
             // The search reports an invalid address when it needs it.
         }
+    }
+
+    private long connectNanos() {
+        Lease lease = keeper.current().lease();
+        return Math.max(CONNECT_NANOS, lease == null ? 0 : CONNECT_ROUND_TRIPS * lease.roundTripNanos());
     }
 
     /** Abandons the check in progress, if there is one. */

@@ -247,7 +247,23 @@ class LeaderCandidatesTest {
 
         assertThat(outside.routes().toLeader()).isEqualTo(new Route("n2:1", "lb:1"));
         assertThat(outside.routes().forReads()).containsExactly(BALANCER);
-        assertThat(outside.routes().reserveForReads()).startsWith(new Route("n1:1", "lb:1"));
+        assertThat(outside.routes().reserveForReads()).startsWith(BALANCER, new Route("n1:1", "lb:1"));
+    }
+
+    @Test
+    void relayToANewLeader_isRepeatedOnce() {
+        outside.reported("n1:1", BALANCER, true, 0);
+        outside.notReached(outside.next(0), 0);
+        outside.welcomed(BALANCER.onTo("n1:1"), welcome("n1"));
+        Route relayed = BALANCER.onTo("n2:1");
+
+        outside.reported("n2:1", BALANCER, true, 0);
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(outside.next(0)).isEqualTo(relayed);
+            outside.suspect(relayed, 0);
+        }
+        assertThat(outside.next(0).isRelayed()).isFalse();
     }
 
     @Test
