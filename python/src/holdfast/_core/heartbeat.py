@@ -33,6 +33,8 @@ class Heartbeat:
         """Whether the session was used since the last keep-alive. It has no rest then, and accepts none."""
         self.is_idle = False
         """Whether the session has had a rest since its last use."""
+        self.round_trip = math.inf
+        """Shortest time that an answer has taken."""
         self._idle_from = math.inf  # first nonce whose answer may begin a rest
         self._answers, self._awaits_answer = _ACTIVE_ANSWERS, False
         self._settings, self._session, self._main, self._welcome = settings, session, main, welcome
@@ -102,6 +104,7 @@ class Heartbeat:
         self.answered_at, self._awaits_answer = now, False
         self._answers += 1
         start = min(answer.nonce / 1e6, self._sent_at)
+        self.round_trip = min(self.round_trip, time.monotonic() - start)
         if answer.rest_millis and answer.nonce >= self._idle_from:
             start = self.rest_end = start + answer.rest_millis / 1000
             self._answers, self._open_at, self.is_idle = 0, now, True

@@ -375,6 +375,7 @@ class Keeper:
     def _leave(self, why: str, keep_open: bool = False) -> None:
         if self._heartbeat:
             self._was_idle = self._heartbeat.is_idle
+            self.search.round_trip = min(self.search.round_trip, self._heartbeat.round_trip)
             self._heartbeat.close()
             self.session.end_rest()
         if stream := self._stream:

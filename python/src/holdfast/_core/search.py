@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import math
 import random
 from collections.abc import Iterable
 
@@ -23,6 +24,8 @@ class Search:
         self.members: dict[str, str] = {}
         self.due = 0.0
         self.timeouts = 0
+        self.round_trip = math.inf
+        """Shortest time that the answer to a keep-alive has taken."""
         self.results: dict[Route, str] = {}
         self.strangers: set[str] = set()
         """Addresses at which another cluster has answered the last attempt."""
@@ -41,10 +44,11 @@ class Search:
         self._relays = False
         self._repeat: tuple[Route, int] | None = None
         self._trusted: Route | None = None
-        """Route of the last Welcome, until it is silent or has had a second attempt after a timeout."""
+        """Route of the last Welcome or relay to a new leader, until it is silent or was repeated after a timeout."""
         self._fallback: Route | None = None
         """The same route if it is indirect, until it has had one more attempt after an address that never answered."""
-        self._leader_address = ""
+        self._leader_address = self._reported = ""
+        """Addresses of the leader: from the last Welcome, and from the last redirect since."""
         self._random = random.SystemRandom()  # leaves the program's generator alone
 
     def routes(self) -> list[Route]:
@@ -53,12 +57,28 @@ class Search:
         members = [each for each in self.members.values() if each in self._reached or not self._needs_relay]
         return list(dict.fromkeys(([leader] if leader else []) + [*map(Route, (*self._endpoints, *members))]))
 
+    def balancer(self) -> str:
+        """Returns the session's first address if it may be that of a balancer, and otherwise an empty text."""
+        leader = self.leader
+        return leader.entry if leader and leader.entry not in self.members.values() else ""
+
+    def for_reads(self) -> list[Route]:
+        """Returns the routes over which stale reads are spread. Behind a balancer, members may be unreachable."""
+        balancer = self.balancer()
+        given = (balancer, *self._endpoints)
+        return [each for each in self.routes() if not balancer or each.entry in given or each.entry in self._reached]
+
     def reserve(self) -> list[Route]:
-        """Returns relays to all members, if the session's first address may be that of a balancer."""
-        leader, members = self.leader, self.members.values()
-        if not (leader and self._relays) or leader.entry in members:
-            return []
-        return [Route(each, leader.entry) for each in members]
+        """Returns the routes after those: a balancer again, which may choose another node, relays, and the rest."""
+        balancer, usual = self.balancer(), self.for_reads()
+        relays = [Route(each, balancer) for each in self.members.values() if balancer and self._relays]
+        again = [Route(balancer)] if balancer else []
+        return again + [each for each in relays + self.routes() if each not in usual]
+
+    def for_watches(self) -> list[Route]:
+        """Returns the routes that a watch tries. A balancer may choose a frozen node, and so gets several attempts."""
+        usual = self.for_reads()
+        return usual[:1] + usual + self.reserve() if self.balancer() else usual
 
     def next(self, now: float) -> Route | None:
         """Returns the route to try now, or None until the time `due`."""
@@ -77,7 +97,7 @@ class Search:
                 if self.members and route.entry not in self.members.values():
                     self._repeat = (route, self.timeouts)
                 return route
-        self._plan = self.routes()
+        self._plan = [each for each in self.routes() if not each.relay or self._reported in ("", each.address)]
         # Rounds of equal length could match a round robin, so that a route always meets the same failed node.
         relays = sorted(each for each in self._tried - self._skipped if each.relay)
         self._skipped = {each for each in relays if self._random.getrandbits(1)}
@@ -98,8 +118,11 @@ class Search:
             self._plan.insert(0, self._fallback)
             self._tried, self._fallback = set(), None
             return True
+        if is_detour and self._is_outside:  # its silence is no sign of a slow cluster
+            return seconds > (1 if self.timeouts else 0.5)
         longer = idle_ttl / 3 if self._is_leader_gone and not self._has_waited and route in self._followers else 0
-        if seconds <= max(longer, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
+        distant = min(1, 3 * self.round_trip) if self.round_trip < math.inf else 0  # the first bytes need two
+        if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
             return False
         self.timeouts += 1
         self._has_waited |= longer > 0
@@ -115,7 +138,7 @@ class Search:
     def redirected(self, source: Route, answer: pb.NotLeader) -> None:
         self.learn(answer.members)
         self._reached.add(source.entry)
-        self._repeat = None
+        self._repeat, self._reported = None, answer.leader_address
         is_new = Route(answer.leader_address) in self._followers
         self._is_leader_gone |= is_new or source == self.leader
         self._has_waited &= not is_new
@@ -125,6 +148,8 @@ class Search:
                 is_late = self.timeouts > 0 and address == self._leader_address  # the grace period runs
                 prefers_relay = self._is_outside or self._needs_relay or is_late
                 routes.insert(0 if prefers_relay else 1, Route(address, source.entry))
+                if address != self._leader_address:  # a balancer may pass the attempt to the frozen former leader
+                    self._trusted = Route(address, source.entry)
             self._plan[:0] = routes
 
     def welcomed(self, route: Route, welcome: pb.Welcome, now: float) -> None:
@@ -137,7 +162,7 @@ class Search:
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self._needs_relay = bool(route.relay) and (self._needs_relay or self._is_outside or has_failed or not is_return)
         self.leader, self._relays, self._repeat = route, welcome.relays, None
-        self._trusted = route
+        self._trusted, self._reported = route, ""
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
         is_direct = route == Route(self._leader_address)
         self._fallback = None if is_direct else route

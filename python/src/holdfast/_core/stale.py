@@ -31,9 +31,9 @@ class StaleReads:
     def read(self, query: pb.Query) -> pb.StaleReadAnswer:
         """Blocks for the first usable answer, or raises its refusal. Asks busy nodes again for 2 s."""
         request, start = pb.StaleReadRequest(query=query).SerializeToString(), time.monotonic()
-        routes = self._keeper.search.routes()
+        routes = self._keeper.search.for_reads()
         first = next(self._turns) % len(routes)
-        routes = list(dict.fromkeys(routes[first:] + routes[:first] + self._keeper.search.reserve()))
+        routes = routes[first:] + routes[:first] + self._keeper.search.reserve()
         routes.sort(key=lambda each: self._avoid_until.get(each, 0) > start)
         reasons: dict[Route, str] = {}
         statuses = set()

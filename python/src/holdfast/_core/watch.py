@@ -100,7 +100,7 @@ class WatchStream:
         while self._responses:
             response = self._responses.popleft()
             if response.HasField("ended"):
-                has_more = self._was_served or self._attempts < len(self._keeper.search.routes())
+                has_more = self._was_served or self._attempts < len(self._keeper.search.for_watches())
                 if response.ended.code == pb.RESOURCE_EXHAUSTED and has_more:  # the limit may be that of one node
                     self._leave()
                     return None
@@ -122,9 +122,10 @@ class WatchStream:
             raise errors.OtherClusterError("Another cluster has replaced that of the watch. Connect a new client.")
         if self._on_stall and self._pause > _STEP_SECONDS:
             self._on_stall(errors.ClusterUnavailableError("No node answers on the connection of the watch."))
-        if (leader := self._session_node()) != self._leader:
+        returns = not self._pause and self._keeper.search.balancer()  # the last attempt was served
+        if (leader := self._session_node()) != self._leader or returns:
             self._attempts, self._leader = 0, leader
-        routes = self._keeper.search.routes()
+        routes = self._keeper.search.for_watches()
         route = routes[self._attempts % len(routes)]
         self._attempts += 1
         self._requested = 0

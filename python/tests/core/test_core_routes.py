@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: Apache-2.0
+import math
+
+import pytest
+
+from holdfast._core import pb
+from holdfast._core.search import Search
+from holdfast._core.wire import Route
+
+BALANCER = Route("lb:1")
+DIRECT = [Route(f"{name}:1") for name in "abc"]
+RELAYED = [Route(each.address, BALANCER.address) for each in DIRECT]
+
+
+def welcomed(route):
+    search = Search((route.entry,))
+    members = [pb.Member(node=name, address=f"{name}:1") for name in "abc"]
+    search.welcomed(route, pb.Welcome(node="a", members=members, relays=True), 0)
+    return search
+
+
+def test_reads_and_watches_try_a_balancer_before_addresses_that_were_never_reached():
+    search = welcomed(BALANCER)
+    assert (search.for_reads(), search.reserve()) == ([BALANCER], [BALANCER, *RELAYED, *DIRECT])
+    assert search.for_watches() == [BALANCER] * 3 + RELAYED + DIRECT
+
+
+def test_reads_and_watches_use_all_members_without_a_balancer():
+    search = welcomed(DIRECT[0])
+    assert (search.for_reads(), search.for_watches(), search.reserve()) == (DIRECT, DIRECT, [])
+
+
+@pytest.mark.parametrize(("reported", "returns"), [("b:1", False), ("a:1", True), ("", True)])
+def test_search_relays_to_its_last_leader_until_a_node_reports_another(reported, returns):
+    search = welcomed(RELAYED[0])
+    assert search.next(1) == RELAYED[0]
+    search.redirected(BALANCER, pb.NotLeader(leader_address=reported, relays=True))
+    assert (RELAYED[0] in [search.next(now) for now in range(2, 50)]) == returns
+
+
+@pytest.mark.parametrize(("round_trip", "limit"), [(math.inf, 0.5), (0.16, 0.5), (0.3, 0.9), (5, 1)])
+def test_first_limit_follows_the_round_trip(round_trip, limit):
+    search = welcomed(BALANCER)
+    search.round_trip = round_trip
+    assert [search.times_out(BALANCER, limit + more, True, 0) for more in (-0.01, 0.01)] == [False, True]
+
+
+def test_relay_to_a_new_leader_is_repeated_once_after_a_timeout():
+    search = welcomed(RELAYED[0])
+    search.redirected(BALANCER, pb.NotLeader(leader_address="b:1", relays=True))
+    for now in 1, 2:
+        assert search.next(now) == RELAYED[1] and search.times_out(RELAYED[1], 9, True, 0)
+    assert search.next(3) == DIRECT[1]
+
+
+def test_limit_for_unreachable_members_stays_short():
+    search = welcomed(BALANCER)
+    search.results[DIRECT[0]] = "no answer"
+    search.welcomed(RELAYED[0], pb.Welcome(node="a", relays=True), 0)
+    assert all(search.times_out(DIRECT[1], 1.01, True, 0) for _ in range(9))
