@@ -21,6 +21,9 @@ final class Balancer implements AutoCloseable {
     /** Delay of each of the first three answers of a connection. */
     volatile long handshakeNanos;
 
+    /** Delay of each request for a relay. */
+    volatile long relayNanos;
+
     /** Connection of a client. */
     static final class Link {
         private final Socket client;
@@ -102,6 +105,7 @@ final class Balancer implements AutoCloseable {
         try {
             for (int count, reads = 0; (count = from.getInputStream().read(buffer)) > 0; reads++) {
                 LockSupport.parkNanos(isRequest || reads >= 3 ? 0 : handshakeNanos);
+                LockSupport.parkNanos(isRequest && reads == 0 && buffer[0] == 'C' ? relayNanos : 0); // CONNECT
                 if (!(isRequest ? link.dropsRequests : link.dropsAnswers)) {
                     to.getOutputStream().write(buffer, 0, count);
                 }

@@ -241,6 +241,16 @@ class OneAddressIT {
     }
 
     @Test
+    void status_waitsForSlowRelays() {
+        balancer.relayNanos = TimeUnit.SECONDS.toNanos(2);
+        try {
+            assertThat(run("status")).startsWith("0 ").doesNotContain("UNREACHABLE");
+        } finally {
+            balancer.relayNanos = 0;
+        }
+    }
+
+    @Test
     void commands_reachEachNode() {
         assertThat(run("hash")).startsWith("0 ").contains(NAMES);
         assertThat(run("user list")).startsWith("0 ").contains("app");

@@ -67,6 +67,11 @@ final class MemberRoute implements AutoCloseable {
         return advertised.isPresent();
     }
 
+    /** Returns whether the node advertises this address. */
+    synchronized boolean advertises(Endpoint address) {
+        return advertised.equals(Optional.of(address));
+    }
+
     /** Records the address that the node advertises, unless one is known. */
     synchronized void identify(Endpoint address) {
         if (advertised.isEmpty()) {

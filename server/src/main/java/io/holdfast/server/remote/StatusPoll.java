@@ -44,6 +44,9 @@ final class StatusPoll {
     private final long begun = System.nanoTime();
     private Optional<Endpoint> relay;
 
+    /** True if a node has answered at its advertised address. Otherwise relays are the only way, and get more time. */
+    private boolean isInside;
+
     private record Detour(MemberRoute.Way way, ListenableFuture<Identity> identity) {}
 
     /** @param relay the address of a node that relays connections; empty if none is known yet */
@@ -75,7 +78,7 @@ final class StatusPoll {
     private boolean step(List<Request> requests) {
         // First, so that a call that ends during this step causes another one, in which its node may relay.
         boolean wasBusy = requests.stream().anyMatch(Request::isBusy);
-        requests.forEach(Request::noteRelay);
+        requests.forEach(Request::noteAnswer);
         requests.forEach(Request::step);
         return wasBusy || requests.stream().anyMatch(Request::isBusy);
     }
@@ -135,7 +138,8 @@ final class StatusPoll {
             return !status.isDone() || !detours.isEmpty();
         }
 
-        void noteRelay() {
+        void noteAnswer() {
+            isInside |= answer(status).isPresent() && route.advertises(way.entry());
             if (answer(status).filter(NodeStatus::getRelays).isPresent()) {
                 relay = Optional.of(way.entry());
             }
@@ -202,7 +206,7 @@ final class StatusPoll {
             boolean haveFailed =
                     detours.stream().allMatch(each -> each.identity().isDone() && !reaches(each.identity()));
             if (detours.size() == MOST_DETOURS || left.isNegative()) {
-                if (haveFailed) {
+                if (haveFailed || (isInside && left.isNegative())) {
                     settle();
                 }
             } else if ((haveFailed && (pins || status.isDone())) || now - triedAt >= LATE_NANOS) {
@@ -210,7 +214,8 @@ final class StatusPoll {
                     probe = watch(way.connection().identityLater(left));
                 }
                 nextWay().ifPresent(next -> {
-                    detours.add(new Detour(next, watch(next.connection().identityLater(left))));
+                    Duration limit = next.isRelayed() ? left.plus(PATIENCE) : left;
+                    detours.add(new Detour(next, watch(next.connection().identityLater(limit))));
                     triedAt = now;
                 });
             }
