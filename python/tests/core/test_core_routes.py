@@ -53,8 +53,8 @@ def test_relay_to_a_new_leader_is_repeated_once_after_a_timeout():
     assert search.next(3) == DIRECT[1]
 
 
-def test_limit_for_unreachable_members_stays_short():
+def test_limit_for_unreachable_members_grows_slowly():
     search = welcomed(BALANCER)
-    search.results[DIRECT[0]] = "no answer"
-    search.welcomed(RELAYED[0], pb.Welcome(node="a", relays=True), 0)
-    assert all(search.times_out(DIRECT[1], 1.01, True, 0) for _ in range(9))
+    search.suspect(BALANCER, 0)
+    assert [search.times_out(DIRECT[1], 0.51, True, 0) for _ in range(10)] == [True] * 9 + [False]
+    assert search.times_out(BALANCER, 1.01, True, 0)

@@ -13,6 +13,8 @@ from holdfast._core.wire import Route
 _SUSPECT_SECONDS = 1.0
 _DETOUR_SECONDS = 0.2
 """Limit for an address that never answered, while the grace period may run. Two slow attempts leave 0.5 s of it."""
+_DETOURS_PER_STEP = 8
+"""Timeouts of such addresses behind a balancer after which their limit grows."""
 
 
 class Search:
@@ -23,7 +25,7 @@ class Search:
         """Route of the last Welcome."""
         self.members: dict[str, str] = {}
         self.due = 0.0
-        self.timeouts = 0
+        self.timeouts = self._detours = 0
         self.round_trip = math.inf
         """Shortest time that the answer to a keep-alive has taken."""
         self.results: dict[Route, str] = {}
@@ -118,10 +120,12 @@ class Search:
             self._plan.insert(0, self._fallback)
             self._tried, self._fallback = set(), None
             return True
-        if is_detour and self._is_outside:  # its silence is no sign of a slow cluster
-            return seconds > (1 if self.timeouts else 0.5)
-        longer = idle_ttl / 3 if self._is_leader_gone and not self._has_waited and route in self._followers else 0
         distant = min(1, 3 * self.round_trip) if self.round_trip < math.inf else 0  # the first bytes need two
+        if is_detour and self.timeouts and self.balancer():  # its silence is no sign of a slow cluster
+            is_over = seconds > max(distant, min(3, 0.5 * (1 + self._detours // _DETOURS_PER_STEP)))
+            self._detours += is_over
+            return is_over
+        longer = idle_ttl / 3 if self._is_leader_gone and not self._has_waited and route in self._followers else 0
         if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
             return False
         self.timeouts += 1
@@ -172,7 +176,7 @@ class Search:
         self._plan[1:1] = self._followers[:1]
         self._is_leader_gone = self._has_waited = False
         self.results, self.strangers = {}, set()
-        self._pause = self.timeouts = 0
+        self._pause = self.timeouts = self._detours = 0
         self.due = now + 0.1  # a node that ends each stream at once must not cause a busy loop
 
     def suspect(self, route: Route, now: float) -> None:
