@@ -48,7 +48,7 @@ class Search:
         self._trusted: Route | None = None
         """Route of the last Welcome or relay to a new leader, until it is silent or was repeated after a timeout."""
         self._fallback: Route | None = None
-        """The same route if it is indirect, until it has had one more attempt after an address that never answered."""
+        """Indirect route of the last Welcome, until it has had one more attempt after a silent address."""
         self._leader_address = self._reported = ""
         """Addresses of the leader: from the last Welcome, and from the last redirect since."""
         self._random = random.SystemRandom()  # leaves the program's generator alone
@@ -71,7 +71,7 @@ class Search:
         return [each for each in self.routes() if not balancer or each.entry in given or each.entry in self._reached]
 
     def reserve(self) -> list[Route]:
-        """Returns the routes after those: a balancer again, which may choose another node, relays, and the rest."""
+        """Returns the routes that follow `for_reads`. A balancer comes first, because it may choose another node."""
         balancer, usual = self.balancer(), self.for_reads()
         relays = [Route(each, balancer) for each in self.members.values() if balancer and self._relays]
         again = [Route(balancer)] if balancer else []
