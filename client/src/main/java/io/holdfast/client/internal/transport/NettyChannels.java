@@ -210,9 +210,8 @@ public final class NettyChannels implements Channels {
         Channel connection = new SharedSocket();
         connection.pipeline().addFirst(new ConnectHandler(entry, names, progress));
         if (isRelayed) {
-            connection
-                    .pipeline()
-                    .addLast(new HttpProxyHandler(InetSocketAddress.createUnresolved(entry.host(), entry.port())));
+            var proxy = new HttpProxyHandler(InetSocketAddress.createUnresolved(entry.host(), entry.port()));
+            connection.pipeline().addLast(proxy, new PendingRelay(proxy));
         }
         return connection;
     }
