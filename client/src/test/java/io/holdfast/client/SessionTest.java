@@ -234,6 +234,22 @@ class SessionTest {
     }
 
     @Test
+    void sessionThatEndsWithoutAConnection_isExplained() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(1);
+                HoldfastClient client = cluster.client().connect()) {
+            CompletableFuture<Void> waiting = client.event("never").awaitAsync();
+            cluster.await(() -> cluster.waiters("never") == 1);
+            cluster.locked(() -> {
+                cluster.breakStreams();
+                cluster.expireSessions();
+            });
+            assertThatThrownBy(waiting::join)
+                    .hasCauseInstanceOf(SessionLostException.class)
+                    .hasMessageContaining("UNKNOWN: it ended before the client returned");
+        }
+    }
+
+    @Test
     void open_whoseSessionIsLost_goesOnInTheNext() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1);
                 HoldfastClient client = cluster.client().connect()) {
