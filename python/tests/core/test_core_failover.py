@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
+import math
 import signal
 import socket
 import time
@@ -9,8 +10,10 @@ from commands import acquire, add, counter, get, number, opened, release
 from nodes import until
 
 from holdfast._core import keeper, pb, stale
+from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.stream import Stream
 from holdfast._core.watch import WatchStream
+from holdfast._core.wire import Route
 
 
 def watch(link, name):
@@ -42,6 +45,31 @@ def test_running_watch_outlasts_a_node_with_too_many_watches(link, name):
         stream._responses.append(pb.WatchResponse(ended={"code": pb.RESOURCE_EXHAUSTED}))
         link.call(add(value))
         assert events(stream, 1)[0].value.integer == 2
+
+
+@pytest.mark.parametrize(("balancer", "returns"), [("lb:1", True), ("", False)])
+def test_watch_that_was_served_returns_to_its_first_route_behind_a_balancer(link, name, monkeypatch, balancer, returns):
+    value, search = counter(link, name), link.keeper.search
+    routes = [Route(*search.leader) for _ in range(9)]  # equal, so that each one serves
+    monkeypatch.setattr(search, "balancer", lambda: balancer)
+    monkeypatch.setattr(search, "for_watches", lambda: routes)
+    with watch(link, name) as stream:
+        link.call(add(value))
+        events(stream, 1)
+        stream._leave()
+        stream._open()
+        assert (stream._stream.route is routes[0]) == returns
+
+
+def test_search_gets_the_round_trip_of_the_keep_alives(connect, endpoints, name, monkeypatch):
+    answered = Heartbeat.answered
+    monkeypatch.setattr(Heartbeat, "answered", lambda *arguments: time.sleep(0.05) or answered(*arguments))
+    begun, link = time.monotonic(), connect(endpoints)
+    value = counter(link, name)
+    until(lambda: (heartbeat := link.keeper._heartbeat) and heartbeat.round_trip < math.inf)
+    link.keeper._stream.wire._socket.shutdown(socket.SHUT_RDWR)
+    link.call(add(value))
+    assert 0.05 <= link.keeper.search.round_trip <= time.monotonic() - begun
 
 
 def test_one_reachable_follower_is_enough(cluster, connect, name, monkeypatch):
