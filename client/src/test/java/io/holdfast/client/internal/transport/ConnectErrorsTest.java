@@ -49,15 +49,23 @@ class ConnectErrorsTest {
     private static final String TOOK = "\\((1 attempt, which|[0-9]+ attempts, the last) took [0-9.]+ m?s\\)";
 
     private final FakeCluster cluster = new FakeCluster(2);
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>() {
+        @Override
+        protected void append(ILoggingEvent entry) {
+            if (!isServerThread(entry.getThreadName())) {
+                super.append(entry);
+            }
+        }
+    };
     private final List<String> grpcLog = new CopyOnWriteArrayList<>();
     private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     private final java.util.logging.Logger grpc = java.util.logging.Logger.getLogger("io.grpc");
     private final Handler grpcHandler = new Handler() {
         @Override
         public void publish(LogRecord entry) {
-            if (entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue()) {
-                grpcLog.add(entry.getMessage());
+            if (!isServerThread(Thread.currentThread().getName())
+                    && entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue()) {
+                grpcLog.add(entry.getLoggerName() + ": " + entry.getMessage() + ", " + entry.getThrown());
             }
         }
 
@@ -67,6 +75,14 @@ class ConnectErrorsTest {
         @Override
         public void close() {}
     };
+
+    /**
+     * Only the fake nodes use the shared event loops of gRPC. They warn when a connection ends with an unsent answer,
+     * or begins while they stop, which can be after the end of their test.
+     */
+    private static boolean isServerThread(String name) {
+        return name.matches("grpc-.*-ELG-.*");
+    }
 
     @BeforeEach
     void watchLogs() {
