@@ -10,8 +10,8 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 /** Entry point of nodes and of all other commands. */
 public final class Main {
     /**
-     * Logger of gRPC that warns, with a stack trace, of each client that ends its stream before it has read everything.
-     * The constant keeps the level of the logger: java.util.logging discards loggers without references.
+     * Logger of gRPC that warns, with a stack trace, of each malformed frame. The constant keeps the level of the
+     * logger: java.util.logging discards loggers without references.
      */
     private static final Logger STREAM_ERRORS =
             Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler");

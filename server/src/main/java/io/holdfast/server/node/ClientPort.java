@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.node;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.holdfast.server.admin.CallGuard;
 import io.holdfast.server.admin.NodeSecurity;
@@ -47,16 +45,8 @@ final class ClientPort implements AutoCloseable {
     /** Minutes without a call after which a connection is closed. gRPC channels open a new one when they need it. */
     private static final int IDLE_MINUTES = 5;
 
-    /** Logger with which gRPC reports each malformed message with a stack trace. Any caller could flood the log so. */
-    private static final java.util.logging.Logger CALL_FAILURES =
-            java.util.logging.Logger.getLogger("io.grpc.internal.SerializeReentrantCallsDirectExecutor");
-
     static {
-        CALL_FAILURES.setFilter(event -> {
-            FatalErrors.report(event.getThrown());
-            return !(event.getThrown() instanceof StatusRuntimeException failure
-                    && failure.getCause() instanceof InvalidProtocolBufferException);
-        });
+        GrpcLogFilters.install();
     }
 
     private final Endpoint address;
