@@ -9,14 +9,19 @@ import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.UsageReport;
+import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
+import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.rows.UsageRow;
 import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.world.UsageRecount;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the count of older data, the reports, and the commands that work while a disk is low. */
 class UsageTest {
@@ -141,6 +146,55 @@ class UsageTest {
 
         script.play("a open t/n1 lock | a created").play("a open t/n2 lock | a RESOURCE_EXHAUSTED");
         UsageRecount.check(script.view());
+    }
+
+    private static LogItem put(Script script, String dict, int key) {
+        return script.item(script.session("a"), command(script, "dict.put " + dict + " " + key + " " + LONG));
+    }
+
+    @Test
+    void newQuota_countsEarlierCommandsOfItsEntry() {
+        Script script = new Script().play("a open t/d dict | a created");
+
+        script.apply(
+                put(script, "t/d", 1), UsageScripts.item(0, "set { prefix: 't/' bytes: 200 }"), put(script, "t/d", 2));
+
+        assertThat(script.inspect(script.object("t/d")).getDict().getSize()).isEqualTo(1);
+        UsageRecount.check(script.view());
+    }
+
+    @Test
+    void cursorWithinAnEntry_hasTheUsageOfItsPosition_andChangesNothing() {
+        List<Long> seen = new ArrayList<>();
+        List<Long> work = new ArrayList<>();
+        for (boolean reads : List.of(false, true)) {
+            Script script = new Script().play("a open t/d dict | a created");
+            LogEntry entry = LogEntry.newBuilder()
+                    .addItems(put(script, "t/d", 1))
+                    .addItems(put(script, "t/d", 2))
+                    .build();
+            Kernel kernel = script.kernel();
+            ApplyListener reader = (position, context) -> {
+                try (StateCursor state = kernel.openCursorAt(context)) {
+                    seen.add(state.usage("t/", "").getPrefixes(0).getBytes());
+                }
+            };
+            work.add(kernel.apply(kernel.appliedIndex() + 1, 1, entry, reads ? reader : ApplyListener.NONE)
+                    .work());
+            UsageRecount.check(script.view());
+        }
+
+        assertThat(seen.get(1) - seen.get(0)).isGreaterThan(100).isEqualTo(seen.get(2) - seen.get(1));
+        assertThat(work.get(1)).isEqualTo(work.get(0));
+    }
+
+    /** Replicas of the previous release update the sums for each command, and must stop at the same item. */
+    @ParameterizedTest
+    @CsvSource({"d, 70", "t/d, 78"})
+    void sharedSums_countAsWorkOfEachCommand(String dict, long work) {
+        Script script = new Script().version(8).play("a open " + dict + " dict | a created");
+        assertThat(script.apply(put(script, dict, 1), put(script, dict, 2)).work())
+                .isEqualTo(work);
     }
 
     @Test

@@ -131,6 +131,7 @@ public final class EntryApplier {
 
     /** Copies the current rows; see {@link Rows#copy}. */
     public Supplier<View> copyRows(StoreReader snapshot) {
+        context.usage().completeSums();
         return rows.copy(snapshot);
     }
 
@@ -186,6 +187,7 @@ public final class EntryApplier {
         context.access().settle();
         rows.spend(migrationWork);
         context.usage().settle();
+        context.usage().completeSums();
         ApplyResult result = context.commit();
         result.setRevoking(context.access().isRevoking());
         meta = meta(rows);
@@ -336,6 +338,7 @@ public final class EntryApplier {
     }
 
     private void apply(UserRequest request) {
+        context.usage().completeSums(); // a new quota needs them
         long revision = context.nextRevision();
         EntryContext.Savepoint savepoint = context.savepoint();
         CommandOutcome outcome;

@@ -27,6 +27,8 @@ public final class Rows implements View {
     private static final int SCAN_WORK = 8;
     /** Units of work per change, because the undo list, the write batch, the cache and RocksDB store it. */
     private static final int CHANGE_WORK = 3;
+    /** Units of work to read a row of less than 64 bytes, and to replace or remove it. */
+    public static final int SMALL_UPDATE_WORK = 1 + CHANGE_WORK;
     /** Bytes of a changed row per additional unit. An entry changes at most a few MiB. */
     private static final int CHANGE_BYTES_PER_UNIT = 64;
     /** Bytes of a row that is read per additional unit. */
@@ -359,7 +361,7 @@ public final class Rows implements View {
 
     /** Returns those changes of watched tables since the last {@link #keep} that pass a test, in their order. */
     public List<Replacement> replacements(Predicate<Replacement> test) {
-        List<Replacement> found = new ArrayList<>();
+        List<Replacement> found = new ArrayList<>(replacements.size());
         for (Replacement each : replacements) {
             if (test.test(each)) {
                 found.add(each);

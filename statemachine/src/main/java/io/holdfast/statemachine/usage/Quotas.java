@@ -94,6 +94,11 @@ public final class Quotas {
         return prefixes;
     }
 
+    /** Returns the work of {@link #add} for a change of one name, if there is no quota. */
+    long workToAdd(String name) {
+        return Rows.SMALL_UPDATE_WORK * (1L + prefixesOf(name).size());
+    }
+
     private void add(Table<UsageRow> table, String name, Usage change) {
         Key key = table.key(name);
         UsageRow row = Objects.requireNonNullElse(rows.get(table, key), UsageRow.getDefaultInstance());

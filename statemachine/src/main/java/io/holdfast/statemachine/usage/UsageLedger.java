@@ -19,6 +19,9 @@ import io.holdfast.statemachine.store.Tables;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,10 @@ public final class UsageLedger {
     private final Supplier<Policy> policy;
     private final Quotas quotas;
     private final UsageCount count;
+
+    /** Changes of names that their sums do not contain yet. Empty between entries, and while there is a quota. */
+    private final Map<String, Usage> postponed = new TreeMap<>();
+
     private boolean isWatching;
 
     /** Log entry that is being applied. */
@@ -94,7 +101,7 @@ public final class UsageLedger {
         }
         List<Replacement> changes = changes();
         if (!changes.isEmpty()) {
-            entry.attempt("book usage", () -> book(changes, () -> Quotas.ANONYMOUS));
+            entry.attempt("book usage", () -> quotas.add(book(changes, () -> Quotas.ANONYMOUS)));
         }
         rows.keep();
     }
@@ -113,13 +120,37 @@ public final class UsageLedger {
         }
         Refusal refusal = null;
         if (!changes.isEmpty()) {
-            Map<String, Usage> growth = book(changes, () -> creator(caller));
-            refusal = onlyMoves ? null : quotas.refusalAfter(growth);
+            SortedMap<String, Usage> names = book(changes, () -> creator(caller));
+            if (quotas.isEmpty() && names.size() == 1) {
+                postpone(names.firstKey(), Objects.requireNonNull(names.get(names.firstKey())));
+            } else {
+                Map<String, Usage> growth = quotas.add(names);
+                refusal = onlyMoves ? null : quotas.refusalAfter(growth);
+            }
         }
         if (refusal == null) {
             rows.keep();
         }
         return refusal;
+    }
+
+    /** Lets the commands of an entry share one update of each sum. The work is the same as for an own update. */
+    private void postpone(String name, Usage change) {
+        if (change.bytes() != 0 || change.objects() != 0) {
+            rows.spend(quotas.workToAdd(name));
+            postponed.merge(name, change, Usage::plus);
+        }
+    }
+
+    /**
+     * Completes the sums of names and prefixes, before they are copied or stored. Commands and queries read them only
+     * if there is a quota. The caller has no savepoint. An additional call changes neither the state after the entry nor its work.
+     */
+    public void completeSums() {
+        if (!postponed.isEmpty()) {
+            rows.uncounted(() -> quotas.add(postponed));
+            postponed.clear();
+        }
     }
 
     private List<Replacement> changes() {
@@ -134,11 +165,11 @@ public final class UsageLedger {
                         + " that release, remove or delete are still accepted.");
     }
 
-    /** Returns the changes of the usage of prefixes. */
-    private Map<String, Usage> book(List<Replacement> changes, Supplier<String> creator) {
+    /** Updates the charges, and returns the changes of the usage of names. */
+    private SortedMap<String, Usage> book(List<Replacement> changes, Supplier<String> creator) {
         UsageBooking booking = new UsageBooking(rows);
         booking.book(count.withoutUncounted(changes), creator);
-        return quotas.add(booking.names());
+        return booking.names();
     }
 
     /** Returns the name under which a new anonymous object counts. A user pays where it may create named objects. */
