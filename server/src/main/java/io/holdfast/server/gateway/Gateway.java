@@ -50,7 +50,8 @@ public final class Gateway implements AutoCloseable {
                 config.raft().entriesInFlight(),
                 config.raft().entryBytes(),
                 leadership,
-                metrics.registry());
+                metrics.registry(),
+                System::nanoTime);
         this.log = new LeaderLog(
                 leadership, batcher, new Confirmations(System::nanoTime), new OperatorRequests(batcher, leadership));
         Admission admission = new Admission(

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +38,11 @@ public final class Batcher implements AutoCloseable {
     private final BatchesInFlight inFlight;
     private final int maxBytes;
     private final String name;
+    private final LongSupplier clock;
 
     private final WorkEstimates estimates;
     private final FairQueue<GatewayRequest> queue;
-    private final ReturningCallers callers = new ReturningCallers();
+    private final ReturningCallers callers = new ReturningCallers(ProcessorWaits.ofThisJvm());
     /** Callbacks for the next entry. They do not depend on the state, so they overtake requests that wait. */
     private final Set<GatewayRequest.CommitCallback> callbacks = new LinkedHashSet<>();
 
@@ -81,7 +83,15 @@ public final class Batcher implements AutoCloseable {
     private record Filled(
             ReplicatedLog log, LogBatch batch, Flight flight, List<WindowShare> shares, boolean isEntry) {}
 
-    public Batcher(String name, int maxInFlight, int maxBytes, Leadership leadership, MeterRegistry registry) {
+    /** @param clock returns monotonic nanoseconds */
+    public Batcher(
+            String name,
+            int maxInFlight,
+            int maxBytes,
+            Leadership leadership,
+            MeterRegistry registry,
+            LongSupplier clock) {
+        this.clock = clock;
         this.leadership = leadership;
         this.metrics = new BatchMetrics(registry, leadership.pace());
         this.inFlight = new BatchesInFlight(maxInFlight, leadership.pace());
@@ -139,7 +149,7 @@ public final class Batcher implements AutoCloseable {
 
     /** Notes the number of outcomes that are about to be sent. The next batch may wait briefly for their callers. */
     public synchronized void answering(int outcomes) {
-        callers.answered(outcomes, System.nanoTime());
+        callers.answered(outcomes, clock.getAsLong());
     }
 
     /** Appends an entry, even an empty one. */
@@ -229,9 +239,13 @@ public final class Batcher implements AutoCloseable {
     }
 
     private void signal() {
-        if (due && !callers.isDelaying() && (mayAppend() || (!awaitsSpacing && mayAppendSpaced()))) {
+        if (due && !(callers.isDelaying() && mayWait()) && (mayAppend() || (!awaitsSpacing && mayAppendSpaced()))) {
             notifyAll();
         }
+    }
+
+    private boolean mayWait() {
+        return queuedForEntry > 0 && !entryDue && !held && !isFull();
     }
 
     private boolean needsEntry() {
@@ -288,6 +302,10 @@ public final class Batcher implements AutoCloseable {
 
     private synchronized void committed(Flight flight) {
         inFlight.committed(flight);
+        if (!confirming) {
+            long now = clock.getAsLong();
+            callers.committed(inFlight.commitNanos(flight, now), queue.size(), now);
+        }
         signal();
     }
 
@@ -319,7 +337,8 @@ public final class Batcher implements AutoCloseable {
         } else {
             queue.fill(units, room::add);
         }
-        Flight flight = inFlight.add(room.work(), System.nanoTime());
+        callers.appended(room.requests().size());
+        Flight flight = inFlight.add(room.work(), clock.getAsLong());
         next.add(new GatewayRequest.CommitCallback(() -> committed(flight)));
         List<WindowShare> shares = fill(next, room);
         LogBatch batch = next.toBatch(leadership.version());
@@ -353,10 +372,9 @@ public final class Batcher implements AutoCloseable {
     private @Nullable LeaderTerm awaitTurn() throws InterruptedException {
         while (!closed) {
             awaitsSpacing = due && mayAppendSpaced();
-            long left = awaitsSpacing ? inFlight.spacingLeft(System.nanoTime()) : Long.MAX_VALUE;
+            long left = awaitsSpacing ? inFlight.spacingLeft(clock.getAsLong()) : Long.MAX_VALUE;
             boolean hasTurn = left <= 0 || (due && mayAppend());
-            boolean mayWait = hasTurn && queuedForEntry > 0 && !entryDue && !held && !isFull();
-            long delay = callers.delay(System.nanoTime(), mayWait);
+            long delay = callers.delay(clock.getAsLong(), hasTurn && mayWait());
             if (delay > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, delay);
             } else if (hasTurn) {

@@ -30,8 +30,8 @@ final class BatchesInFlight {
     private long latestAt;
     private boolean isLatestUncommitted;
 
-    /** Batch in flight, with its estimated units of work. */
-    record Flight(long number, long work) {}
+    /** Batch in flight, with its estimated units of work and the time of its append. */
+    record Flight(long number, long work, long appendedAt) {}
 
     /** @param max the maximum of full entries */
     BatchesInFlight(int max, EntryPace pace) {
@@ -49,11 +49,16 @@ final class BatchesInFlight {
         work += units;
         latestAt = now;
         isLatestUncommitted = true;
-        return new Flight(++latest, units);
+        return new Flight(++latest, units, now);
     }
 
     void committed(Flight batch) {
         isLatestUncommitted &= batch.number() != latest;
+    }
+
+    /** Returns the time for which a committed batch has kept the next one waiting; 0 on a slow network. */
+    long commitNanos(Flight batch, long now) {
+        return spacingNanos == 0 ? now - batch.appendedAt() : 0;
     }
 
     /** Removes a batch that was applied, or has failed. */

@@ -4,59 +4,123 @@ package io.holdfast.server.gateway.log;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides how long a batch waits for the callers that have just received their outcomes. Without a wait, the first to
- * return gets an entry of its own, and the others wait for that. A single caller never waits. Times are monotonic
- * nanoseconds. Not thread-safe.
+ * Decides how long a batch waits for the callers of the entry that was just committed. Without a wait, the callers form
+ * two groups, and each waits for the commit of the other ({@code docs/design/replication.md}). A single caller never
+ * waits. Times are monotonic nanoseconds. Not thread-safe.
  */
 final class ReturningCallers {
-    static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Largest number that is awaited. More callers fill entries anyway, and gain from two of them in flight. */
-    static final int MAX_CALLERS = 8;
+    /** Longest wait, as a multiple of the time of a commit. */
+    static final int MAX_COMMITS = 4;
 
-    /** Entries without a wait after a useless one. Independent or distant callers do not return in time. */
-    static final int PENALTY = 32;
+    /** Entries without a wait after each useless one in a row. Independent or distant callers do not return in time. */
+    private static final int[] PAUSES = {0, 1, 4, 16, 64, 256};
 
-    /** Number of useless waits in a row that cause no pause yet. */
-    private static final int TOLERATED = 2;
+    /** A wait was useful if its entry has this many requests for each one that missed it. */
+    private static final int REQUESTS_PER_MISS = 8;
+
+    /** Weight of the latest commit in {@link #commitNanos}. */
+    private static final double WEIGHT = 0.125;
+
+    private final ProcessorWaits processor;
+
+    /** Mean time from the append of an entry to its commit. */
+    private double commitNanos;
+
+    /** True from a commit until its outcomes, whose number is not known before. */
+    private boolean isApplying;
 
     private int awaited;
     private long until;
     private boolean hasDelayed;
-    private int debt;
+
+    /** Requests of the entry in flight if it has waited; otherwise 0. */
+    private int collected;
+
+    /** Callers that had not returned at the end of the last wait. */
+    private int missing;
+
+    private int uselessWaits;
+    private int pauseLeft;
+
+    ReturningCallers(ProcessorWaits processor) {
+        this.processor = processor;
+    }
+
+    /**
+     * Notes a commit, which begins a wait. The applying thread calls this method and {@link #answered}.
+     *
+     * @param nanos the time from the append to the commit; 0 for no wait
+     * @param queued the number of requests that have missed the entry
+     */
+    void committed(long nanos, int queued, long now) {
+        processor.begin(now);
+        if (collected > 0) {
+            judge(Math.max(missing, queued) <= collected / REQUESTS_PER_MISS);
+            collected = 0;
+        }
+        commitNanos += WEIGHT * ((double) Math.min(nanos, MAX_WAIT_NANOS) - commitNanos);
+        if (pauseLeft > 0) {
+            pauseLeft--;
+        } else if (nanos > 0) {
+            expire(now);
+            missing = 0;
+            isApplying = true;
+            if (!hasDelayed) { // a request that waits already must not wait longer
+                until = now + limit();
+            }
+        }
+    }
+
+    private void judge(boolean wasUseful) {
+        pauseLeft = wasUseful ? 0 : PAUSES[uselessWaits];
+        uselessWaits = wasUseful ? 0 : Math.min(uselessWaits + 1, PAUSES.length - 1);
+    }
+
+    /** Returns the limit of a wait. Overlapping entries need free processors, so without them it may be longer. */
+    private long limit() {
+        double commits = Math.min(MAX_COMMITS, 1 + MAX_COMMITS * processor.share());
+        return Math.min(MAX_WAIT_NANOS, (long) (commits * commitNanos));
+    }
 
     /** Notes outcomes before they are sent. */
     void answered(int outcomes, long now) {
-        expire(now);
-        debt = Math.max(0, debt - 1);
-        awaited = debt > TOLERATED * PENALTY || awaited + outcomes > MAX_CALLERS ? 0 : awaited + outcomes;
-        if (!hasDelayed) { // a request that waits already must not wait longer
-            until = now + WAIT_NANOS;
-        }
+        processor.end(now);
+        awaited += isApplying ? outcomes : 0;
+        isApplying = false;
     }
 
     /** Notes a request. */
     void returned() {
-        if (awaited > 0 && --awaited == 0 && hasDelayed) {
-            debt = Math.max(0, debt - PENALTY / 4);
-        }
+        awaited = Math.max(0, awaited - 1);
     }
 
     /** Returns how long the next batch must wait; 0 unless it is ready, and may wait. */
     long delay(long now, boolean mayWait) {
         expire(now);
-        hasDelayed = mayWait && awaited > 0;
-        return hasDelayed ? until - now : 0;
+        boolean waits = mayWait && (isApplying || awaited > 0);
+        hasDelayed = mayWait && (hasDelayed || waits);
+        return waits ? until - now : 0;
     }
 
-    /** Returns whether a batch waits, and a further request has not ended that. */
+    /** Returns whether a batch waits, and the last outcomes or requests have not ended that. */
     boolean isDelaying() {
-        return hasDelayed && awaited > 0;
+        return hasDelayed && (isApplying || awaited > 0);
+    }
+
+    /** Notes that a batch with that many requests is appended. */
+    void appended(int requests) {
+        collected = hasDelayed ? requests : 0;
+        hasDelayed = false;
+        isApplying = false;
+        awaited = 0;
     }
 
     private void expire(long now) {
-        if (awaited > 0 && now - until >= 0) {
-            debt += hasDelayed ? PENALTY : 0;
+        if (now - until >= 0 && (isApplying || awaited > 0)) {
+            missing = isApplying ? Integer.MAX_VALUE : awaited;
+            isApplying = false;
             awaited = 0;
         }
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +53,9 @@ class BatcherTest {
     private final LeadingGateway results = new LeadingGateway(configs);
 
     private volatile Function<LogBatch, CompletableFuture<Void>> submit = this::append;
-    private final Batcher batcher = new Batcher("batcher-test", IN_FLIGHT, MAX_BYTES, leadership, metrics);
+    private volatile LongSupplier clock = System::nanoTime;
+    private final Batcher batcher =
+            new Batcher("batcher-test", IN_FLIGHT, MAX_BYTES, leadership, metrics, () -> clock.getAsLong());
 
     @BeforeEach
     void start() {
@@ -175,9 +178,32 @@ class BatcherTest {
         assertThat(nextBatch()).containsExactly(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"caller", "full", "pulse", "timeout"})
+    void batch_waitsForTheCallerOfTheCommittedEntry(String end) throws InterruptedException {
+        clock = () -> 0;
+        batcher.add(work(1));
+        LogBatch first = uncommittedBatch();
+        batcher.add(work(2));
+        clock = () -> ReturningCallers.MAX_WAIT_NANOS;
+        first.listener().onCommitted();
+        batcher.answering(1);
+        apply();
+        requireNoBatch();
+
+        switch (end) {
+            case "caller" -> batcher.add(work(3));
+            case "full" -> batcher.addLazily((GatewayRequest.Append) work(3, MAX_BYTES));
+            case "pulse" -> batcher.pulse();
+            default -> clock = () -> 2 * ReturningCallers.MAX_WAIT_NANOS;
+        }
+
+        assertThat(nextBatch()).isEqualTo(end.equals("caller") ? List.of(2, 3) : List.of(2));
+    }
+
     @Test
     void thirdEntryInFlight_waitsUntilItIsFull() throws InterruptedException {
-        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics, System::nanoTime)) {
             wide.start(results.gateway.service()::newBatch);
             for (int i = 1; i <= 2; i++) {
                 wide.add(work(i));
@@ -197,7 +223,7 @@ class BatcherTest {
         LogItem open =
                 LogItem.newBuilder().setOpen(OpenSession.getDefaultInstance()).build();
         leadership.pace().estimates().learn(open, WorkEstimates.key(open), 2L * EntryPace.MOST_UNITS);
-        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics, System::nanoTime)) {
             wide.start(results.gateway.service()::newBatch);
             IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
             assertThat(nextBatch()).containsExactly(1);
@@ -219,7 +245,7 @@ class BatcherTest {
             TimeUnit.NANOSECONDS.sleep(5 * EntryPace.ENTRY_NANOS);
             leadership.pace().end(0);
         }
-        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics)) {
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics, System::nanoTime)) {
             wide.start(results.gateway.service()::newBatch);
             IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
             assertThat(nextBatch()).containsExactly(1);
