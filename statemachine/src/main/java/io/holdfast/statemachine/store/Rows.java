@@ -155,8 +155,8 @@ public final class Rows implements View {
     }
 
     /**
-     * Reads rows without counting the work. This is for reads that one node can skip, but a node that has restarted
-     * cannot. If they counted, the nodes would stop at different places.
+     * Runs a task without counting its work. This is for work that differs between nodes, such as reads after a
+     * restart. If it counted, the nodes would stop at different places.
      */
     public <T extends @Nullable Object> T uncounted(Supplier<T> read) {
         long before = work;

@@ -134,7 +134,7 @@ public final class UsageLedger {
         return refusal;
     }
 
-    /** Lets the commands of an entry share one update of each sum. The work is the same as for an own update. */
+    /** Lets the commands of an entry share one update of each sum. The work is the same as for a separate update. */
     private void postpone(String name, Usage change) {
         if (change.bytes() != 0 || change.objects() != 0) {
             rows.spend(quotas.workToAdd(name));
@@ -144,7 +144,8 @@ public final class UsageLedger {
 
     /**
      * Completes the sums of names and prefixes, before they are copied or stored. Commands and queries read them only
-     * if there is a quota. The caller has no savepoint. An additional call changes neither the state after the entry nor its work.
+     * if there is a quota. The caller has no savepoint. An additional call changes neither the state after
+     * the entry nor its work.
      */
     public void completeSums() {
         if (!postponed.isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * collector count too. Times are monotonic nanoseconds. Not thread-safe.
  */
 final class ProcessorWaits {
-    /** Share of the sums that stays with each entry. The quota of a container stops a node rarely, but for long. */
+    /** Share of the sums that stays with each entry. CPU throttling causes few but long waits. */
     private static final double KEPT = 63.0 / 64;
 
     private final LongSupplier threadClock;

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides how long a batch waits for the callers of the entry that was just committed. Without a wait, the callers form
- * two groups, and each waits for the commit of the other ({@code docs/design/replication.md}). A single caller never
- * waits. Times are monotonic nanoseconds. Not thread-safe.
+ * two groups, and each waits for the commit of the other ({@code docs/design/replication.md}). It expects one request
+ * for each outcome. Times are monotonic nanoseconds. Not thread-safe.
  */
 final class ReturningCallers {
     static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -14,10 +14,10 @@ final class ReturningCallers {
     /** Longest wait, as a multiple of the time of a commit. */
     static final int MAX_COMMITS = 4;
 
-    /** Entries without a wait after each useless one in a row. Independent or distant callers do not return in time. */
+    /** Entries that do not wait after 1, 2, 3 and more useless waits in a row. Not all callers return in time. */
     private static final int[] PAUSES = {0, 1, 4, 16, 64, 256};
 
-    /** A wait was useful if its entry has this many requests for each one that missed it. */
+    /** Requests that an entry needs for each later one. Otherwise the wait has only collected independent callers. */
     private static final int REQUESTS_PER_MISS = 8;
 
     /** Weight of the latest commit in {@link #commitNanos}. */
@@ -38,8 +38,7 @@ final class ReturningCallers {
     /** Requests of the entry in flight if it has waited; otherwise 0. */
     private int collected;
 
-    /** Callers that had not returned at the end of the last wait. */
-    private int missing;
+    private boolean hasTimedOut;
 
     private int uselessWaits;
     private int pauseLeft;
@@ -57,7 +56,7 @@ final class ReturningCallers {
     void committed(long nanos, int queued, long now) {
         processor.begin(now);
         if (collected > 0) {
-            judge(Math.max(missing, queued) <= collected / REQUESTS_PER_MISS);
+            judge(!hasTimedOut && queued <= collected / REQUESTS_PER_MISS);
             collected = 0;
         }
         commitNanos += WEIGHT * ((double) Math.min(nanos, MAX_WAIT_NANOS) - commitNanos);
@@ -65,7 +64,7 @@ final class ReturningCallers {
             pauseLeft--;
         } else if (nanos > 0) {
             expire(now);
-            missing = 0;
+            hasTimedOut = false;
             isApplying = true;
             if (!hasDelayed) { // a request that waits already must not wait longer
                 until = now + limit();
@@ -119,7 +118,7 @@ final class ReturningCallers {
 
     private void expire(long now) {
         if (now - until >= 0 && (isApplying || awaited > 0)) {
-            missing = isApplying ? Integer.MAX_VALUE : awaited;
+            hasTimedOut = true;
             isApplying = false;
             awaited = 0;
         }

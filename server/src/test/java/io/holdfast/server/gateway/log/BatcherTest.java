@@ -187,13 +187,16 @@ class BatcherTest {
         batcher.add(work(2));
         clock = () -> ReturningCallers.MAX_WAIT_NANOS;
         first.listener().onCommitted();
-        batcher.answering(1);
+        batcher.answering(end.equals("caller") ? 1 : 2);
         apply();
+        if (!end.equals("timeout")) {
+            clock = () -> -TimeUnit.DAYS.toNanos(1); // only a signal ends such a wait
+        }
         requireNoBatch();
 
         switch (end) {
             case "caller" -> batcher.add(work(3));
-            case "full" -> batcher.addLazily((GatewayRequest.Append) work(3, MAX_BYTES));
+            case "full" -> batcher.add(work(3, MAX_BYTES));
             case "pulse" -> batcher.pulse();
             default -> clock = () -> 2 * ReturningCallers.MAX_WAIT_NANOS;
         }

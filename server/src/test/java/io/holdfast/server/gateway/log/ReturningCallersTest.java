@@ -92,6 +92,29 @@ class ReturningCallersTest {
         assertThat(callers.isDelaying()).isFalse();
     }
 
+    /** The thread joins each burst, so neither the first request of a burst nor the whole burst is replaced in time. */
+    @Test
+    void threadWithBurstsAndSingleCalls_isRarelyDelayed() {
+        learn(COMMIT, 0);
+        int waits = 0;
+        for (int round = 0; round < 1_000; round++) {
+            waits += entry(true, 1, 19) + entry(false, 19, 0) + entry(true, 1, 0);
+        }
+        assertThat(waits).isBetween(1, 30);
+    }
+
+    /** Returns 1 if the entry has waited. Its request is new, or its requests have missed the previous entry. */
+    private int entry(boolean isNew, int requests, int missed) {
+        long delay = isNew ? request() : callers.delay(now, true);
+        now += delay;
+        assertThat(callers.delay(now, true)).isZero();
+        callers.appended(requests);
+        now += COMMIT;
+        callers.committed(COMMIT, missed, now);
+        callers.answered(requests, now);
+        return delay > 0 ? 1 : 0;
+    }
+
     /** Requests in each entry, with the share of the entries that have waited, and the mean time of a request. */
     private record Run(double requests, double waited, double commits) {}
 
