@@ -155,11 +155,14 @@ class UsageTest {
     @Test
     void newQuota_countsEarlierCommandsOfItsEntry() {
         Script script = new Script().play("a open t/d dict | a created");
+        long empty = usage(script, "t/").getBytes();
+        script.apply(put(script, "t/d", 1));
+        long twoKeys = empty + 2 * (usage(script, "t/").getBytes() - empty);
+        LogItem quota = UsageScripts.item(0, "set { prefix: 't/' bytes: " + twoKeys + " }");
 
-        script.apply(
-                put(script, "t/d", 1), UsageScripts.item(0, "set { prefix: 't/' bytes: 200 }"), put(script, "t/d", 2));
+        script.apply(put(script, "t/d", 2), quota, put(script, "t/d", 3));
 
-        assertThat(script.inspect(script.object("t/d")).getDict().getSize()).isEqualTo(1);
+        assertThat(script.inspect(script.object("t/d")).getDict().getSize()).isEqualTo(2);
         UsageRecount.check(script.view());
     }
 
