@@ -11,6 +11,8 @@ import io.holdfast.server.gateway.stream.LeadingGateway;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.Kernel;
+import io.holdfast.statemachine.core.ApplyListener;
+import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import io.holdfast.statemachine.log.OpenSession;
 import io.holdfast.statemachine.store.MemoryStore;
@@ -202,6 +204,29 @@ class BatcherTest {
         }
 
         assertThat(nextBatch()).isEqualTo(end.equals("caller") ? List.of(2, 3) : List.of(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorum check", "slow network"})
+    void batch_waitsForNoCaller(String cause) throws InterruptedException {
+        clock = () -> 0;
+        if (cause.equals("slow network")) {
+            batcher.adaptTo(TimeUnit.DAYS.toNanos(1));
+            batcher.add(work(1));
+        } else {
+            kernel.apply(1, 1, LogEntry.getDefaultInstance(), ApplyListener.NONE); // until then, a timer may be due
+            batcher.add(new GatewayRequest.StateRead(state -> {}));
+        }
+        LogBatch first = uncommittedBatch();
+        clock = () -> ReturningCallers.MAX_WAIT_NANOS;
+        first.listener().onCommitted();
+        batcher.answering(2);
+        apply();
+        clock = () -> -TimeUnit.DAYS.toNanos(1); // a wait for the second caller would not end
+
+        batcher.add(work(2));
+
+        assertThat(nextBatch()).containsExactly(2);
     }
 
     @Test
