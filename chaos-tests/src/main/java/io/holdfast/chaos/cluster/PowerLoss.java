@@ -39,6 +39,7 @@ public final class PowerLoss {
     private static final long TRUNCATED = -1;
     private static final String RENAMED = "renamed-";
     private static final String PATH = ".path";
+    private static final String OPEN_SEGMENT = "log_inprogress_";
 
     private final Path library;
 
@@ -97,6 +98,27 @@ public final class PowerLoss {
         FileTrees.delete(journal(member));
     }
 
+    /** Returns the bytes in the unsynced pages of a running node's log; 0 if files disappear during the search. */
+    public static long unsyncedLogBytes(MemberConfig member) {
+        try (Stream<Path> segments = Files.find(
+                member.data(),
+                Integer.MAX_VALUE,
+                (path, attributes) -> path.getFileName().toString().startsWith(OPEN_SEGMENT))) {
+            long bytes = 0;
+            for (Path segment : segments.toList()) {
+                bytes += (long) PAGE
+                        * read(journal(member).resolve(inode(segment))).size();
+            }
+            return bytes;
+        } catch (IOException | UncheckedIOException e) { // a sync also removes the journal
+            return 0;
+        }
+    }
+
+    private static String inode(Path file) throws IOException {
+        return Files.getAttribute(file, "unix:ino").toString();
+    }
+
     /** Removes a random subset of the unsynced data of these nodes, which must be down. */
     public Losses strike(ProcessCluster cluster, List<String> nodes, Random random) {
         Losses all = new Losses(0, 0, 0);
@@ -115,7 +137,7 @@ public final class PowerLoss {
         Map<String, Path> files = new HashMap<>();
         try (Stream<Path> paths = Files.walk(data)) {
             for (Path path : paths.filter(Files::isRegularFile).toList()) {
-                files.put(Files.getAttribute(path, "unix:ino").toString(), path);
+                files.put(inode(path), path);
             }
         }
         Losses losses = new Losses(0, 0, 0);

@@ -31,6 +31,8 @@ public final class SystemFaults {
 
     /** Behaviour of the disk below a data folder. */
     public enum Disk {
+        /** No fault. */
+        HEALTHY(0),
         /** Writes fail with EIO. */
         WRITE_ERROR(1),
         /** Syncs fail with EIO. */
