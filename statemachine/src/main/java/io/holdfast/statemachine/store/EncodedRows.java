@@ -16,11 +16,11 @@ public final class EncodedRows {
 
     private static final int SHARD_BYTES = 4 << 20;
 
-    /** Reads of the store for each further shard. So a small state takes little memory, and no entry allocates much. */
-    private static final int READS_PER_SHARD = 512;
-
-    /** New rows for each further shard. A row that is written before its shard exists costs a read later. */
-    private static final int NEW_ROWS_PER_SHARD = 2_048;
+    /**
+     * Rows that were read or are new, for each further shard. So a small state takes little memory, and no entry
+     * allocates much. A row that is written before its shard exists costs a read later.
+     */
+    private static final int ROWS_PER_SHARD = 256;
 
     private final List<RowRing> shards = new ArrayList<>();
     private final int count;
@@ -31,7 +31,7 @@ public final class EncodedRows {
 
     private boolean mayGrow = true;
     private long reads;
-    private long newRows;
+    private long rows;
 
     /** Creates a cache of at most that size, which may be 0. */
     public EncodedRows(long bytes) {
@@ -58,24 +58,28 @@ public final class EncodedRows {
     /** Adds a row that {@link #get} has not found, and that was read from the store. */
     void add(Key key, byte[] value) {
         isRead[key.table()] = true;
-        if (++reads % READS_PER_SHARD == 0) {
+        reads++;
+        try {
             grow();
-        }
-        RowRing shard = shardOf(key);
-        if (shard != null) {
-            shard.add(key, value);
+            RowRing shard = shardOf(key);
+            if (shard != null) {
+                shard.add(key, value);
+            }
+        } catch (OutOfMemoryError e) {
+            disable();
         }
     }
 
     private void grow() {
-        if (shards.size() < count && mayGrow) {
-            try {
-                shards.add(new RowRing(shardBytes));
-            } catch (OutOfMemoryError e) { // the direct memory is at its limit
-                mayGrow = false;
-                shards.clear();
-            }
+        if (++rows % ROWS_PER_SHARD == 0 && shards.size() < count && mayGrow) {
+            shards.add(new RowRing(shardBytes));
         }
+    }
+
+    /** Gives up all memory for good, because the direct memory is at its limit. */
+    private void disable() {
+        mayGrow = false;
+        shards.clear();
     }
 
     /** Returns the number of calls of {@link #add}. */
@@ -88,16 +92,20 @@ public final class EncodedRows {
         if (!isRead[change.key.table()]) {
             return;
         }
-        if (change.isNew() && change.is(Buffering.CACHED) && ++newRows % NEW_ROWS_PER_SHARD == 0) {
-            grow();
-        }
-        RowRing shard = shardOf(change.key);
-        if (shard == null || shard.update(change) || !change.is(Buffering.CACHED)) {
-            return;
-        }
-        byte[] value = change.value();
-        if (value != null) {
-            shard.add(change.key, value);
+        try {
+            if (change.isNew() && change.is(Buffering.CACHED)) {
+                grow();
+            }
+            RowRing shard = shardOf(change.key);
+            if (shard == null || shard.update(change) || !change.is(Buffering.CACHED)) {
+                return;
+            }
+            byte[] value = change.value();
+            if (value != null) {
+                shard.add(change.key, value);
+            }
+        } catch (OutOfMemoryError e) {
+            disable();
         }
     }
 

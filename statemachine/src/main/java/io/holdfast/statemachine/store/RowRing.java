@@ -3,7 +3,9 @@ package io.holdfast.statemachine.store;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The rows form a ring, so a new one replaces the oldest. Each has the lengths of its key and its value, and then
  * their bytes. The index has buckets of one cache line. A slot has the position of a row, and bits of the key's hash.
+ *
+ * <p>The ring consists of pages, which are allocated for their first row. So each method that adds a row may throw
+ * {@link OutOfMemoryError}.
  */
 final class RowRing {
     private static final int MAX_ROW_BYTES = 1 << 10;
+    private static final int MAX_PAGE_BYTES = 64 << 10;
     private static final int HEADER_BYTES = 2 * Short.BYTES;
     private static final int BUCKET_BYTES = 64;
     private static final int BYTES_PER_BUCKET = 6 * BUCKET_BYTES;
@@ -21,20 +27,24 @@ final class RowRing {
     private static final int TAG = (1 << TAG_BITS) - 1;
 
     private final int buckets;
+    private final int pageBytes;
     private final int ringBytes;
     private final byte[] storedKey = new byte[MAX_ROW_BYTES];
-
-    /** The index, and then the ring. */
-    private final ByteBuffer memory;
+    private final ByteBuffer index;
+    private final List<ByteBuffer> pages = new ArrayList<>();
 
     /** Position of the next row. It only grows, and is so high at first that an empty slot counts as overwritten. */
     private long end;
 
-    /** Allocates that many bytes; at least 2 KiB. */
+    /** Creates a ring of at most that many bytes; at least 2 KiB. It allocates a sixth of them at once. */
     RowRing(int bytes) {
-        memory = ByteBuffer.allocateDirect(bytes).alignedSlice(BUCKET_BYTES).order(ByteOrder.nativeOrder());
-        buckets = (bytes - BUCKET_BYTES) / BYTES_PER_BUCKET; // the same for any alignment
-        ringBytes = buckets * (BYTES_PER_BUCKET - BUCKET_BYTES);
+        buckets = (bytes - BUCKET_BYTES) / BYTES_PER_BUCKET;
+        int spare = buckets * (BYTES_PER_BUCKET - BUCKET_BYTES);
+        pageBytes = Math.min(spare, MAX_PAGE_BYTES);
+        ringBytes = spare / pageBytes * pageBytes;
+        index = ByteBuffer.allocateDirect((buckets + 1) * BUCKET_BYTES)
+                .alignedSlice(BUCKET_BYTES)
+                .order(ByteOrder.nativeOrder());
         clear();
     }
 
@@ -48,9 +58,10 @@ final class RowRing {
         if (slot < 0) {
             return null;
         }
+        ByteBuffer page = page(position(slot));
         int at = offset(position(slot));
-        byte[] value = new byte[memory.getShort(at + Short.BYTES)];
-        memory.get(at + HEADER_BYTES + key.length(), value);
+        byte[] value = new byte[page.getShort(at + Short.BYTES)];
+        page.get(at + HEADER_BYTES + key.length(), value);
         return value;
     }
 
@@ -60,17 +71,18 @@ final class RowRing {
         if (bytes > MAX_ROW_BYTES) {
             return;
         }
-        long left = ringBytes - end % ringBytes;
+        int left = pageBytes - offset(end);
         end += left < bytes ? left : 0;
+        ByteBuffer page = page(end);
         int at = offset(end);
-        memory.putShort(at, (short) key.length()).put(at + HEADER_BYTES, key.bytes());
-        setValue(at, key, value);
+        page.putShort(at, (short) key.length()).put(at + HEADER_BYTES, key.bytes());
+        setValue(page, at, key, value);
         int first = bucket(key);
         int oldest = first;
         for (int slot = first; slot < first + BUCKET_BYTES; slot += Long.BYTES) {
             oldest = position(slot) < position(oldest) ? slot : oldest;
         }
-        memory.putLong(oldest, (end << TAG_BITS) | (key.hashCode() & TAG));
+        index.putLong(oldest, (end << TAG_BITS) | (key.hashCode() & TAG));
         end += bytes;
     }
 
@@ -80,13 +92,14 @@ final class RowRing {
         if (slot < 0) {
             return false;
         }
+        ByteBuffer page = page(position(slot));
         int at = offset(position(slot));
         byte[] value = change.value();
-        if (value != null && room(change.key, value.length) <= room(change.key, memory.getShort(at + Short.BYTES))) {
-            setValue(at, change.key, value);
+        if (value != null && room(change.key, value.length) <= room(change.key, page.getShort(at + Short.BYTES))) {
+            setValue(page, at, change.key, value);
             return true;
         }
-        memory.putLong(slot, 0);
+        index.putLong(slot, 0);
         if (value != null) {
             add(change.key, value);
         }
@@ -98,26 +111,26 @@ final class RowRing {
         return (HEADER_BYTES + key.length() + valueBytes + Long.BYTES - 1) & -Long.BYTES;
     }
 
-    private void setValue(int at, Key key, byte[] value) {
-        memory.putShort(at + Short.BYTES, (short) value.length).put(at + HEADER_BYTES + key.length(), value);
+    private static void setValue(ByteBuffer page, int at, Key key, byte[] value) {
+        page.putShort(at + Short.BYTES, (short) value.length).put(at + HEADER_BYTES + key.length(), value);
     }
 
     /** Returns the slot of a row; -1 if there is none. */
     private int find(Key key) {
         int first = bucket(key);
         for (int slot = first; slot < first + BUCKET_BYTES; slot += Long.BYTES) {
-            if (((memory.getLong(slot) ^ key.hashCode()) & TAG) == 0
+            if (((index.getLong(slot) ^ key.hashCode()) & TAG) == 0
                     && end - position(slot) <= ringBytes
-                    && hasKey(offset(position(slot)), key.bytes())) {
+                    && hasKey(page(position(slot)), offset(position(slot)), key.bytes())) {
                 return slot;
             }
         }
         return -1;
     }
 
-    private boolean hasKey(int at, byte[] key) {
-        int length = memory.getShort(at);
-        memory.get(at + HEADER_BYTES, storedKey, 0, length);
+    private boolean hasKey(ByteBuffer page, int at, byte[] key) {
+        int length = page.getShort(at);
+        page.get(at + HEADER_BYTES, storedKey, 0, length);
         return Arrays.equals(storedKey, 0, length, key, 0, key.length);
     }
 
@@ -126,10 +139,19 @@ final class RowRing {
     }
 
     private long position(int slot) {
-        return memory.getLong(slot) >>> TAG_BITS;
+        return index.getLong(slot) >>> TAG_BITS;
+    }
+
+    /** Returns the page of a position. The positions of new rows skip no page. */
+    private ByteBuffer page(long position) {
+        int number = (int) (position % ringBytes) / pageBytes;
+        if (number == pages.size()) {
+            pages.add(ByteBuffer.allocateDirect(pageBytes).order(ByteOrder.nativeOrder()));
+        }
+        return pages.get(number);
     }
 
     private int offset(long position) {
-        return buckets * BUCKET_BYTES + (int) (position % ringBytes);
+        return (int) (position % pageBytes);
     }
 }

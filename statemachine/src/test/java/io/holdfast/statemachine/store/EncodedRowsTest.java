@@ -127,6 +127,25 @@ class EncodedRowsTest {
     }
 
     @Test
+    void ringOfSeveralPages_keepsItsLatestRows() {
+        Random random = new Random(1);
+        RowRing ring = new RowRing(256 << 10);
+        byte[][] values = new byte[3_000][];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = new byte[random.nextInt(1_000)];
+            random.nextBytes(values[i]);
+            ring.add(Key.of((byte) 1, i), values[i]);
+        }
+
+        for (int i = 0; i < values.length; i++) {
+            byte[] found = ring.get(Key.of((byte) 1, i));
+            if (found != null || i >= values.length - 300) { // more than two of the three pages
+                assertArrayEquals(values[i], found);
+            }
+        }
+    }
+
+    @Test
     void rowsInUse_needNoReadOfTheStore() {
         Store below = new MemoryStore();
         Store store = new BufferedStore(below, new StoreMemory(100, 4 << 20));
