@@ -255,16 +255,18 @@ public final class BufferedStore implements Store {
             limitItems(0);
         }
         if (!buffer.isEmpty()) {
-            List<Change> changes = new ArrayList<>(buffer.values());
-            changes.replaceAll(Change::serialized);
-            changes = ChangeOrder.sorted(changes);
+            List<Change> changes = new ArrayList<>(buffer.size());
+            for (Change change : buffer.values()) {
+                Change serialized = change.serialized();
+                encoded.update(serialized); // if the write fails, the buffer still hides this row
+                changes.add(serialized);
+            }
             try {
-                store.write(changes);
+                store.write(ChangeOrder.sorted(changes));
             } catch (StoreException e) {
                 failure = e;
                 throw e;
             }
-            changes.forEach(encoded::update);
             buffer = new LinkedHashMap<>(2 * changes.size()); // clear() would take time for the greatest capacity
         }
         Arrays.fill(counts, 0);

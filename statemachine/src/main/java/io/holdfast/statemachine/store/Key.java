@@ -78,6 +78,14 @@ public final class Key implements Comparable<Key> {
         return new Key(prefix, parts[0], parts[1], HEAD_BYTES, bytes);
     }
 
+    static Key of(byte prefix, long part) {
+        return new Key(prefix, part, 0, 1 + Long.BYTES, null);
+    }
+
+    static Key of(byte prefix, long first, long second) {
+        return new Key(prefix, first, second, HEAD_BYTES, null);
+    }
+
     static Key of(byte prefix, long part, byte[] last) {
         if (last.length <= Long.BYTES) {
             return new Key(prefix, part, read(last, 0), 9 + last.length, null);

@@ -424,8 +424,9 @@ public final class Rows implements View {
         if (table.since() > version) {
             throw new UnsupportedTableException(table, version);
         }
-        work += countedBytes(table, row.getSerializedSize()) / CHANGE_BYTES_PER_UNIT;
-        change(new Store.Change(key, table, row, null, isNew), null);
+        Store.Change change = new Store.Change(key, table, row, null, isNew);
+        work += countedBytes(table, change.rowBytes) / CHANGE_BYTES_PER_UNIT;
+        change(change, null);
     }
 
     /** @param known the current row; null if the caller does not have it */

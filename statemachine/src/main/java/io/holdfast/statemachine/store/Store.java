@@ -31,6 +31,9 @@ public interface Store extends StoreReader {
         private final byte @Nullable [] value;
         private final boolean isNew;
 
+        /** Length of the serialized row; -1 for a removal. Later, the message has left the processor's cache. */
+        final int rowBytes;
+
         /** Result of {@link #weight}; 0 before its first call. */
         private int weight;
         /** User for whom the row is written. */
@@ -52,6 +55,7 @@ public interface Store extends StoreReader {
             this.row = row;
             this.value = value;
             this.isNew = isNew;
+            this.rowBytes = row != null ? row.getSerializedSize() : value != null ? value.length : -1;
         }
 
         public byte[] key() {
@@ -79,7 +83,7 @@ public interface Store extends StoreReader {
 
         /** Returns the length of the key and the serialized row. */
         int bytes() {
-            return key.length() + (row != null ? row.getSerializedSize() : value != null ? value.length : 0);
+            return key.length() + Math.max(0, rowBytes);
         }
 
         /** Returns the approximate heap size of the key and the row. */
@@ -104,9 +108,7 @@ public interface Store extends StoreReader {
 
         /** Returns this change in the form in which a buffer may keep it. */
         Change compact() {
-            return (row == null || row.getSerializedSize() <= SMALL_BYTES)
-                    ? this
-                    : new Change(key, null, null, value(), isNew);
+            return (row == null || rowBytes <= SMALL_BYTES) ? this : new Change(key, null, null, value(), isNew);
         }
     }
 

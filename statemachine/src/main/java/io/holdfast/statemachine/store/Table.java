@@ -107,6 +107,15 @@ public final class Table<R extends MessageLite> {
         return Key.of(prefix, parts);
     }
 
+    /** Returns the same as {@link #key(long...)}, without an array. Each command builds several such keys. */
+    public Key key(long part) {
+        return Key.of(prefix, part);
+    }
+
+    public Key key(long first, long second) {
+        return Key.of(prefix, first, second);
+    }
+
     public Key key(long part, byte[] last) {
         return Key.of(prefix, part, last);
     }

@@ -113,6 +113,11 @@ class KeyTest {
                         .hasSameHashCodeAs(key);
                 Key cut = Key.ofBytes(Arrays.copyOf(one, 1 + 8 * numbers.length));
                 assertThat(Key.of(one[0], numbers)).isEqualTo(cut).hasSameHashCodeAs(cut);
+                if (numbers.length <= 2) {
+                    Key direct =
+                            numbers.length == 1 ? Key.of(one[0], numbers[0]) : Key.of(one[0], numbers[0], numbers[1]);
+                    assertThat(direct).isEqualTo(cut).hasSameHashCodeAs(cut);
+                }
             }
         }
     }
