@@ -255,18 +255,15 @@ public final class BufferedStore implements Store {
             limitItems(0);
         }
         if (!buffer.isEmpty()) {
-            List<Change> changes = new ArrayList<>(buffer.size());
-            for (Change change : buffer.values()) {
-                Change serialized = change.serialized();
-                encoded.update(serialized); // if the write fails, the buffer still hides this row
-                changes.add(serialized);
-            }
+            List<Change> changes = new ArrayList<>(buffer.values());
+            changes.replaceAll(Change::serialized);
             try {
                 store.write(ChangeOrder.sorted(changes));
             } catch (StoreException e) {
                 failure = e;
                 throw e;
             }
+            changes.forEach(encoded::update);
             buffer = new LinkedHashMap<>(2 * changes.size()); // clear() would take time for the greatest capacity
         }
         Arrays.fill(counts, 0);

@@ -2,11 +2,13 @@
 package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import io.holdfast.statemachine.queue.QueueTables;
+import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -124,6 +126,23 @@ class EncodedRowsTest {
         keys.stream().skip(6).forEach(key -> ring.update(new Store.Change(key.bytes(), new byte[101])));
 
         assertThat(keys).allMatch(key -> ring.get(key) != null);
+    }
+
+    @Test
+    void failedWrite_leavesNoRowInTheCache() {
+        Store broken = (Store) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
+                    throw new IllegalStateException("broken");
+                });
+        EncodedRows cache = new EncodedRows(4 << 20);
+        IntStream.range(0, 1_000).forEach(i -> cache.add(Key.of((byte) 1, i), new byte[1]));
+        Store store = new BufferedStore(broken, StoreMemory.DEFAULT, cache);
+        Store.Change change = row(Key.of((byte) 1, 7), new byte[] {1});
+        store.write(List.of(change));
+
+        assertThatIllegalStateException().isThrownBy(store::snapshot);
+
+        assertThat(cache.get(change.key)).isNull();
     }
 
     @Test
