@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.raft;
 
+import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import io.holdfast.protocol.v1.LogEnd;
 import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.NodeConfig;
@@ -83,7 +84,7 @@ public final class RaftNode implements AutoCloseable {
         ApplyMetrics metrics = observers.metrics();
         GroupFolder group = GroupFolder.of(member.cluster(), folder);
         FileTrees.createPrivate(group.storage());
-        StoreMemory memory = config.limits().memory().store();
+        StoreMemory memory = config.limits().memory().store().withinDirect(PlatformDependent.maxDirectMemory());
         EncodedRows encoded = new EncodedRows(memory.encodedBytes());
         var filter = FilteredStore.memory(memory.filterBytes());
         LiveState live = new LiveState(

@@ -5,6 +5,8 @@ import io.holdfast.statemachine.store.Table.Buffering;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Cache of small rows of RocksDB, as bytes outside the heap. The collector would copy decoded rows, and RocksDB needs
@@ -14,6 +16,7 @@ public final class EncodedRows {
     /** Largest size. The hash of a key has no bits for more shards. */
     public static final long MAX_BYTES = 4L << 30;
 
+    private static final Logger LOG = LoggerFactory.getLogger(EncodedRows.class);
     private static final int SHARD_BYTES = 4 << 20;
 
     /**
@@ -66,7 +69,7 @@ public final class EncodedRows {
                 shard.add(key, value);
             }
         } catch (OutOfMemoryError e) {
-            disable();
+            disable(e);
         }
     }
 
@@ -77,7 +80,10 @@ public final class EncodedRows {
     }
 
     /** Gives up all memory for good, because the direct memory is at its limit. */
-    private void disable() {
+    private void disable(OutOfMemoryError cause) {
+        LOG.warn(
+                "cache of encoded rows is off until a restart; raise -XX:MaxDirectMemorySize cause={}",
+                cause.toString());
         mayGrow = false;
         shards.clear();
     }
@@ -105,7 +111,7 @@ public final class EncodedRows {
                 shard.add(change.key, value);
             }
         } catch (OutOfMemoryError e) {
-            disable();
+            disable(e);
         }
     }
 

@@ -19,9 +19,18 @@ public record StoreMemory(int percent, long encodedBytes) {
     /** Share of the default memory that RocksDB leaves to encoded rows, which save far more time for each byte. */
     private static final int LENT_PERCENT = 25;
 
+    /** Least direct memory that encoded rows leave to the filter, the log and network buffers. */
+    private static final long OTHER_DIRECT_BYTES = 128L << 20;
+
     /** Creates sizes without encoded rows. */
     public StoreMemory(int percent) {
         this(percent, 0);
+    }
+
+    /** Returns these sizes for a JVM with that many bytes of direct memory. Encoded rows get at most half of them. */
+    public StoreMemory withinDirect(long limit) {
+        long room = limit - Math.max(limit / 2, OTHER_DIRECT_BYTES);
+        return new StoreMemory(percent, Math.max(0, Math.min(encodedBytes, room)));
     }
 
     /** Returns the upper bound on the heap for decoded and buffered rows. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the direct memory of the cache. Only a new JVM can have a low limit for it. */
@@ -27,6 +28,13 @@ class EncodedRowsMemoryTest {
     @ValueSource(booleans = {false, true})
     void pageWithoutMemory_endsTheCache_withoutAnError(boolean areRead) throws Exception {
         assertThat(cachedRows("1m", 4, 10_000, areRead)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, 10, 0", "80, 128, 0", "80, 160, 32", "80, 512, 80", "848, 2048, 848", "848, 1024, 512"})
+    void lowLimit_leavesDirectMemoryToOthers(long wanted, long limit, long expected) {
+        assertThat(new StoreMemory(100, wanted << 20).withinDirect(limit << 20))
+                .isEqualTo(new StoreMemory(100, expected << 20));
     }
 
     private static int cachedRows(String limit, int mebibytes, int rows, boolean areRead)
