@@ -20,7 +20,7 @@ public final class EncodedRows {
     private static final int SHARD_BYTES = 4 << 20;
 
     /**
-     * Rows that were read or are new, for each further shard. So a small state takes little memory, and no entry
+     * Number of read or new rows for each further shard. So a small state takes little memory, and no entry
      * allocates much. A row that is written before its shard exists costs a read later.
      */
     private static final int ROWS_PER_SHARD = 256;
@@ -79,7 +79,7 @@ public final class EncodedRows {
         }
     }
 
-    /** Gives up all memory for good, because the direct memory is at its limit. */
+    /** Drops all shards and stops the growth, because the direct memory is at its limit. */
     private void disable(OutOfMemoryError cause) {
         LOG.warn(
                 "cache of encoded rows is off until a restart; raise -XX:MaxDirectMemorySize cause={}",

@@ -31,7 +31,7 @@ public interface Store extends StoreReader {
         private final byte @Nullable [] value;
         private final boolean isNew;
 
-        /** Length of the serialized row; -1 for a removal. Later, the message has left the processor's cache. */
+        /** Length of the serialized row; 0 for a removal. Reading the message again may miss the processor's cache. */
         final int rowBytes;
 
         /** Result of {@link #weight}; 0 before its first call. */
@@ -55,7 +55,7 @@ public interface Store extends StoreReader {
             this.row = row;
             this.value = value;
             this.isNew = isNew;
-            this.rowBytes = row != null ? row.getSerializedSize() : value != null ? value.length : -1;
+            this.rowBytes = row != null ? row.getSerializedSize() : value != null ? value.length : 0;
         }
 
         public byte[] key() {
@@ -83,7 +83,7 @@ public interface Store extends StoreReader {
 
         /** Returns the length of the key and the serialized row. */
         int bytes() {
-            return key.length() + Math.max(0, rowBytes);
+            return key.length() + rowBytes;
         }
 
         /** Returns the approximate heap size of the key and the row. */
