@@ -10,6 +10,7 @@ import io.holdfast.server.node.NodeStartException;
 import io.holdfast.server.raft.FileTrees;
 import io.holdfast.server.remote.AdminLogin;
 import io.holdfast.server.tls.CertificateAuthority;
+import io.holdfast.tls.TlsContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -45,6 +46,10 @@ final class ScratchCluster implements AutoCloseable {
 
     private final ClusterConfig config;
     private final LocalNodes nodes = new LocalNodes();
+    private final AdminLogin login;
+
+    /** Shared by all streams. Otherwise the JVM would spend the warm-up on compiling the parser of certificates. */
+    private final TlsContext tls;
 
     /** Writes the configuration and the certificates. The names of the nodes begin with the prefix. */
     ScratchCluster(Path folder, String prefix) throws IOException {
@@ -62,6 +67,8 @@ final class ScratchCluster implements AutoCloseable {
         Path file = Files.writeString(folder.resolve("scratch.yaml"), yaml);
         config = ConfigReader.check(file, Map.of("HOLDFAST_MEMORY", "512MiB"), Optional.empty())
                 .config();
+        login = new AdminLogin(config.security().tls("client").map(port -> port.settings(prefix + "-a")), "");
+        tls = login.context().orElseThrow();
     }
 
     /** Returns an ephemeral port, because any other one may belong to a service that has not started yet. */
@@ -89,18 +96,17 @@ final class ScratchCluster implements AutoCloseable {
     }
 
     private Optional<ScratchStream> connect(String node, boolean isGrpc) {
-        AdminLogin login = new AdminLogin(config.security().tls("client").map(tls -> tls.settings(node)), "");
         Endpoint address = config.requireMember(node).client();
         if (isGrpc) {
-            return Optional.of(new GrpcStream(login.channel(address, login.context())
+            return Optional.of(new GrpcStream(login.channel(address, Optional.of(tls))
                     .proxyDetector(target -> null)
                     .directExecutor()
                     .build()));
         }
-        SSLSocketFactory tls = login.context().orElseThrow().jdk().getSocketFactory();
+        SSLSocketFactory sockets = tls.jdk().getSocketFactory();
         try {
             Socket socket = SocketChannel.open(address.resolve()).socket(); // unlike a Socket, it uses no proxy
-            return Optional.of(new PlainStream(tls.createSocket(socket, HOST, address.port(), true)));
+            return Optional.of(new PlainStream(sockets.createSocket(socket, HOST, address.port(), true)));
         } catch (IOException e) {
             return Optional.empty();
         }

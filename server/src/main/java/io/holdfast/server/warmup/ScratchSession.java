@@ -40,14 +40,14 @@ import java.util.stream.Stream;
  * uses it. A method throws {@link IOException} if the stream ends or is too slow.
  */
 final class ScratchSession {
-    private static final int KEYS = 20_000;
+    private static final int KEYS = 10_000;
     private static final int CALLS_PER_ROUND = 5;
 
     /** Notices in a row after which the leader counts as too slow. */
     private static final int MOST_NOTICES = 16;
 
     private static final Value VALUE =
-            Value.newBuilder().setBinary(ByteString.copyFrom(new byte[32])).build();
+            Value.newBuilder().setBinary(ByteString.copyFrom(new byte[100])).build();
 
     private final ScratchStream stream;
     private final int burst;
@@ -126,7 +126,7 @@ final class ScratchSession {
     private Reply call(Command.Builder command) throws IOException, InterruptedException {
         for (int i = 0; i < burst / CALLS_PER_ROUND; i++) { // the entry of the call confirms them
             stream.send(ClientFrame.newBuilder()
-                    .setKeepAlive(KeepAlive.newBuilder().setNonce(++nonce).setIdle(true))
+                    .setKeepAlive(KeepAlive.newBuilder().setNonce(++nonce).setIdle(nonce % 2 == 0))
                     .build());
         }
         return exchange(List.of(request(command)));

@@ -39,21 +39,26 @@ public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final Duration MAX_LIMIT = Duration.ofMinutes(10);
 
-    /** Rounds for the thresholds in {@code conf/jvm.options}. They write about 15 MiB to each log. */
-    private static final int ROUNDS = 4_000;
+    /** Rounds for the thresholds in {@code conf/jvm.options}. */
+    static final int ROUNDS = 2_000;
 
-    /** Rounds of one session. After the first phase, each fourth session uses gRPC. */
-    static final int ROUNDS_PER_SESSION = 20;
+    /** Rounds of one session. */
+    static final int ROUNDS_PER_SESSION = 40;
 
     /**
      * Share of the rounds that form the first phase: large bursts in plain frames. These share few entries, so even a
      * slow machine compiles the usual paths of a frame and a command in time. The later rounds are for the path of an
      * entry, and for gRPC.
      */
-    private static final int FIRST_PHASE_PERCENT = 5;
+    private static final int FIRST_PHASE_PERCENT = 2;
+
+    /** Sessions for each one over gRPC, in the first half. The path of an entry comes first: all clients need it. */
+    private static final int EARLY_GRPC_PERIOD = 12;
+
+    private static final int LATE_GRPC_PERIOD = 2;
 
     private static final int LARGE_BURST = 256;
-    private static final int SMALL_BURST = 16;
+    private static final int SMALL_BURST = 5;
 
     private static final int START_ATTEMPTS = 3;
     private static final long SPARE_DISK_BYTES = 256L << 20;
@@ -142,7 +147,8 @@ public final class WarmUp implements AutoCloseable {
     }
 
     static boolean isGrpc(int round, int maxRounds) {
-        return !isFirstPhase(round, maxRounds) && round / ROUNDS_PER_SESSION % 4 == 1;
+        int period = round < maxRounds / 2 ? EARLY_GRPC_PERIOD : LATE_GRPC_PERIOD;
+        return !isFirstPhase(round, maxRounds) && round / ROUNDS_PER_SESSION % period == 1;
     }
 
     /** Source of scratch clusters with new ports. */

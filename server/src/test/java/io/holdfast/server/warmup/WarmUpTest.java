@@ -113,10 +113,15 @@ class WarmUpTest {
     }
 
     @Test
-    void grpc_getsAQuarterOfTheRounds_afterTheFirstPhase() {
-        assertThat(IntStream.range(0, 4_000).filter(round -> WarmUp.isGrpc(round, 4_000)))
-                .hasSizeBetween(900, 1_000)
-                .allMatch(round -> round >= 200);
+    void grpc_beginsEarly_butGetsMostOfItsRoundsInTheSecondHalf() {
+        List<Integer> rounds = IntStream.range(0, WarmUp.ROUNDS)
+                .filter(round -> WarmUp.isGrpc(round, WarmUp.ROUNDS))
+                .boxed()
+                .toList();
+
+        assertThat(rounds).hasSizeBetween(WarmUp.ROUNDS / 4, WarmUp.ROUNDS / 3);
+        assertThat(rounds.get(0)).isBetween(1, WarmUp.ROUNDS / 20);
+        assertThat(rounds).filteredOn(round -> round < WarmUp.ROUNDS / 2).hasSizeLessThan(rounds.size() / 5);
     }
 
     @Test
