@@ -26,21 +26,25 @@ final class IdleClients {
         this.cluster = cluster;
     }
 
-    /** Replaces all clients. */
-    void connect(int count) throws IOException {
+    /** Replaces all clients. If they are simulated, at most that many of them may open a second connection. */
+    void connect(int count, int secondConnections) throws IOException {
         kill();
         int most = isSimulated ? SIMULATED_PER_PROCESS : PER_PROCESS;
         for (int left = count; left > 0; left -= most) {
-            counts.put(new DriverProcess(driver(), cluster.layout), Math.min(left, most));
+            int unassigned = Math.max(0, secondConnections - (count - left));
+            counts.put(new DriverProcess(driver(unassigned), cluster.layout), Math.min(left, most));
         }
         request("connect");
     }
 
-    private ProcessBuilder driver() {
+    private ProcessBuilder driver(int secondConnections) {
         // The simulation would optimize its paths of a failover while the nodes need the processors.
         return isSimulated
                 ? cluster.product.java(
-                        "-XX:TieredStopAtLevel=1", SimulatedFleet.class.getName(), cluster.layout.clientAddresses())
+                        "-XX:TieredStopAtLevel=1",
+                        SimulatedFleet.class.getName(),
+                        cluster.layout.clientAddresses(),
+                        Integer.toString(secondConnections))
                 : cluster.product.driver(cluster.layout);
     }
 

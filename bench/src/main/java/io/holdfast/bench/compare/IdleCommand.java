@@ -64,6 +64,13 @@ public final class IdleCommand implements Callable<Integer> {
     private boolean isSimulated;
 
     @Option(
+            names = "--second-connections",
+            paramLabel = "N",
+            description =
+                    "The most simulated clients with a second connection. Lower it if file descriptors are short.")
+    private int secondConnections = 20_000;
+
+    @Option(
             names = "--idle",
             paramLabel = "TIME",
             defaultValue = "0s",
@@ -77,8 +84,8 @@ public final class IdleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (isSimulated && isRegistered && !restsWithEntries) {
-            System.err.println("--simulated has only clients that rest. With --registered, add --rest-with-entries.");
+        if (secondConnections < 0) {
+            System.err.println("--second-connections is " + secondConnections + "; use a number from 0.");
             return 2;
         }
         NodeLaunch.prepare(System.err::println);
@@ -110,7 +117,7 @@ public final class IdleCommand implements Callable<Integer> {
     /** Prints a row, and returns the number of sessions that Holdfast has lost. */
     private long row(int count, long warmupMillis) throws IOException, InterruptedException {
         for (IdleClients fleet : fleets) {
-            fleet.connect(count);
+            fleet.connect(count, secondConnections);
             if (isRegistered && fleet.cluster.product.isHoldfast()) {
                 fleet.request("register");
             }

@@ -9,12 +9,14 @@ import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
+import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Outcome;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Requests;
 import io.holdfast.protocol.v1.Result;
 import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.protocol.v1.SessionsGrpc;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.Welcome;
 import java.io.IOException;
@@ -28,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Model of an idle Java client, with a real session. It has the default timers of {@code docs/design/sessions.md}, but
- * no second connection, and does not replace a lost session. It assumes that only the leader fails.
- * All times are in milliseconds. Safe for any thread.
+ * does not replace a lost session. It assumes that only the leader fails. All times are in milliseconds. Safe for any
+ * thread.
  */
-final class FleetClient implements Driver {
+final class FleetClient implements Driver, PlainSocket.Listener {
     private static final long INTERVAL = 500;
     private static final long SILENCE = 1_200;
     private static final long HELLO_LIMIT = 500;
@@ -40,19 +42,27 @@ final class FleetClient implements Driver {
     private static final long SETUP_LIMIT = 60_000;
     private static final long ORIGIN_NANOS = System.nanoTime();
 
+    /** Answers without a rest after which a client opens its second connection. */
+    private static final int ACTIVE_ANSWERS = 4;
+
     private final Selector selector;
     private final List<String> addresses;
     private final SplittableRandom random;
+    private final boolean mayOpenSecond;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private Welcome welcome = Welcome.getDefaultInstance();
     private @Nullable PlainSocket socket;
+    private @Nullable KeepAliveSocket second;
     private ClientFrame.@Nullable Builder pending;
     private String leader = "";
     private String hint = "";
     private boolean isWelcomed;
     private boolean isIdle;
     private boolean isLost;
+    private boolean usedSession;
+    private boolean awaitsAnswer;
+    private int answersSinceRest = ACTIVE_ANSWERS;
     private int failures;
     private int turn;
     private long sequence;
@@ -61,7 +71,8 @@ final class FleetClient implements Driver {
     private long silentFrom;
     private volatile long due;
 
-    FleetClient(Selector selector, List<String> addresses, long seed) {
+    FleetClient(Selector selector, List<String> addresses, long seed, boolean mayOpenSecond) {
+        this.mayOpenSecond = mayOpenSecond;
         this.selector = selector;
         this.addresses = addresses;
         this.random = new SplittableRandom(seed);
@@ -109,7 +120,8 @@ final class FleetClient implements Driver {
                 .toList();
         String address = hint.isEmpty() ? others.get(turn++ % others.size()) : hint;
         hint = "";
-        socket = new PlainSocket(selector, address, this);
+        socket = new PlainSocket(
+                selector, address, SessionsGrpc.getConnectMethod().getFullMethodName(), this);
         due = millis() + (welcome.hasSession() ? HELLO_LIMIT : SETUP_LIMIT);
     }
 
@@ -122,33 +134,76 @@ final class FleetClient implements Driver {
         }
     }
 
-    synchronized ClientFrame.Builder hello() {
+    @Override
+    public synchronized void started(PlainSocket to) throws IOException {
         Hello.Builder hello = Hello.newBuilder()
                 .setVersion(Limits.PROTOCOL_VERSION)
                 .setClientName("simulated")
                 .setAcceptsNotices(true);
-        return ClientFrame.newBuilder().setHello(welcome.hasSession() ? hello.setResume(welcome.getSession()) : hello);
+        to.send(ClientFrame.newBuilder()
+                .setHello(welcome.hasSession() ? hello.setResume(welcome.getSession()) : hello));
     }
 
     /** Sends the time as the nonce, so that the answer contains the start of the lease. */
     private void keepAlive(PlainSocket to) throws IOException {
         long now = millis();
-        due = Math.min(now + INTERVAL, silentFrom + SILENCE + 2 * confirm);
-        to.send(ClientFrame.newBuilder()
-                .setKeepAlive(KeepAlive.newBuilder().setNonce(now).setIdle(pending == null)));
+        if (second != null && second.hasFailed(SILENCE + 2 * confirm)) {
+            closeSecond();
+        }
+        if (second == null && mayOpenSecond && answersSinceRest >= ACTIVE_ANSWERS) {
+            second = new KeepAliveSocket(selector, to.address, welcome.getSession(), this::answered);
+        }
+        boolean secondWorks = usesSecondConnection();
+        boolean skipsSecond = secondWorks && !usedSession && confirm == 0;
+        usedSession = !secondWorks || !usedSession || awaitsAnswer;
+        awaitsAnswer = true;
+        due = Math.min(now + (skipsSecond ? INTERVAL / 2 : INTERVAL), silentFrom + SILENCE + 2 * confirm);
+        if (usedSession) {
+            to.send(ClientFrame.newBuilder()
+                    .setKeepAlive(KeepAlive.newBuilder().setNonce(now).setIdle(pending == null)));
+        }
+        if (second != null && !skipsSecond) {
+            second.send(now);
+        }
     }
 
-    synchronized void received(PlainSocket from, ServerFrame frame) throws IOException {
+    private synchronized void answered(KeepAliveAnswer answer) {
+        if (checkLost()) {
+            return;
+        }
+        int rest = answer.getRestMillis();
+        awaitsAnswer = false;
+        answersSinceRest = rest > 0 ? 0 : answersSinceRest + 1;
+        leaseFrom = Math.max(leaseFrom, answer.getNonce() + rest);
+        silentFrom = Math.max(millis(), leaseFrom);
+        due = rest > 0 ? leaseFrom : Math.max(due, answer.getNonce() + INTERVAL);
+        if (rest > 0) {
+            isIdle = true;
+            closeSecond();
+        }
+    }
+
+    /** Returns whether the leader has answered the last keep-alive of the second connection. */
+    synchronized boolean usesSecondConnection() {
+        return second != null && second.hasAnswered();
+    }
+
+    private void closeSecond() {
+        if (second != null) {
+            second.close();
+        }
+        second = null;
+    }
+
+    @Override
+    public synchronized void received(PlainSocket from, byte[] message) throws IOException {
+        ServerFrame frame = ServerFrame.parseFrom(message);
         isLost = checkLost() || frame.hasSessionEnded();
         long now = millis();
         if (frame.hasWelcome()) {
             welcomed(from, frame.getWelcome());
         } else if (frame.hasKeepAlive()) {
-            int rest = frame.getKeepAlive().getRestMillis();
-            isIdle |= rest > 0;
-            leaseFrom = frame.getKeepAlive().getNonce() + rest;
-            silentFrom = Math.max(now, leaseFrom);
-            due = rest > 0 ? leaseFrom : due;
+            answered(frame.getKeepAlive());
         } else if (frame.hasNotice()) {
             confirm = Math.min(welcome.getTtlMillis() / 5, frame.getNotice().getConfirmMillis());
             due = isWelcomed ? due : Math.max(due, now + HELLO_LIMIT);
@@ -180,7 +235,8 @@ final class FleetClient implements Driver {
         opened.complete(null);
     }
 
-    synchronized void broken() {
+    @Override
+    public synchronized void broken() {
         hint = isWelcomed ? leader : "";
         leave(isWelcomed ? 0 : backoff());
     }
@@ -195,6 +251,7 @@ final class FleetClient implements Driver {
             socket.close();
         }
         socket = null;
+        closeSecond();
         isWelcomed = false;
         confirm = 0;
         leaseFrom = Math.min(leaseFrom, millis());

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.bench.fleet;
 
+import com.google.protobuf.MessageLite;
 import io.holdfast.protocol.plain.PlainFrames;
-import io.holdfast.protocol.v1.ClientFrame;
-import io.holdfast.protocol.v1.ServerFrame;
-import io.holdfast.protocol.v1.SessionsGrpc;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,20 +16,31 @@ import java.nio.channels.SocketChannel;
 /** Connection of a {@link FleetClient}, with small plain frames. No method blocks. */
 final class PlainSocket {
     private static final int MAX_FRAME_BYTES = 1 << 10;
-    private static final byte[] START =
-            new PlainFrames.Start(SessionsGrpc.getConnectMethod().getFullMethodName(), "").encode();
 
     final String address;
     final long begunAt = FleetClient.millis();
 
-    private final FleetClient client;
+    private final String method;
+    private final Listener listener;
     private final SocketChannel channel;
     private final ByteBuffer received = ByteBuffer.allocate(MAX_FRAME_BYTES);
     private boolean isAccepted;
 
-    PlainSocket(Selector selector, String address, FleetClient client) throws IOException {
+    /** Receives the events of a socket, on the thread of its selector. */
+    interface Listener {
+        /** Sends the first message of the stream. */
+        void started(PlainSocket socket) throws IOException;
+
+        void received(PlainSocket socket, byte[] message) throws IOException;
+
+        void broken();
+    }
+
+    /** @param method the full name of the stream's method */
+    PlainSocket(Selector selector, String address, String method, Listener listener) throws IOException {
         this.address = address;
-        this.client = client;
+        this.method = method;
+        this.listener = listener;
         int colon = address.lastIndexOf(':');
         channel = SocketChannel.open();
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
@@ -59,7 +68,7 @@ final class PlainSocket {
                 socket.offer(key.selector());
             }
         } catch (IOException e) {
-            socket.client.broken();
+            socket.listener.broken();
         }
     }
 
@@ -75,13 +84,13 @@ final class PlainSocket {
             byte[] payload = new byte[received.getInt()];
             received.get(payload);
             if (type == PlainFrames.MESSAGE) {
-                client.received(this, ServerFrame.parseFrom(payload));
+                listener.received(this, payload);
             } else if (type == PlainFrames.END) {
                 throw new EOFException();
             } else if (!isAccepted) {
                 isAccepted = true;
-                write(PlainFrames.frame(PlainFrames.START, START));
-                send(client.hello());
+                write(PlainFrames.frame(PlainFrames.START, new PlainFrames.Start(method, "").encode()));
+                listener.started(this);
             }
         }
         if (!received.compact().hasRemaining()) {
@@ -93,8 +102,8 @@ final class PlainSocket {
         return channel.isConnected();
     }
 
-    void send(ClientFrame.Builder frame) throws IOException {
-        write(PlainFrames.frame(frame.build()));
+    void send(MessageLite.Builder message) throws IOException {
+        write(PlainFrames.frame(message.build()));
     }
 
     private void write(ByteBuffer bytes) throws IOException {

@@ -16,13 +16,15 @@ public final class SimulatedFleet {
 
     private SimulatedFleet() {}
 
-    /** Serves a comparison. The argument contains the addresses of the nodes. */
+    /** Serves a comparison. The arguments are the addresses of the nodes, and the most second connections. */
     public static void main(String[] arguments) throws IOException {
         List<String> addresses = List.of(arguments[0].split(",", -1));
+        int secondConnections = Integer.parseInt(arguments[1]);
         List<FleetClient> clients = new CopyOnWriteArrayList<>();
         Selector selector = Selector.open();
         Thread requests = new Thread(() -> DriverMain.serve(() -> {
-            FleetClient client = new FleetClient(selector, addresses, clients.size());
+            FleetClient client =
+                    new FleetClient(selector, addresses, clients.size(), clients.size() < secondConnections);
             clients.add(client);
             client.awaitSession();
             return client;

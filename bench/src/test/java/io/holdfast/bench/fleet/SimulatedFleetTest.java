@@ -33,7 +33,8 @@ class SimulatedFleetTest {
             """;
 
     @Test
-    void client_hasARealRegistration_andReportsTheLossOfItsSession(@TempDir Path folder) throws Exception {
+    void client_hasARealRegistrationAndSecondConnection_andReportsTheLossOfItsSession(@TempDir Path folder)
+            throws Exception {
         Endpoint address = FreePorts.next();
         String yaml = YAML.formatted(address, FreePorts.next(), FreePorts.next());
         try (LocalNodes nodes = new LocalNodes();
@@ -41,10 +42,13 @@ class SimulatedFleetTest {
             nodes.start(ConfigReader.read(Files.writeString(folder.resolve("holdfast.yaml"), yaml), "n1"));
             try (HoldfastClient real = HoldfastClient.connect(address.toString())) {
                 var entries = real.dict("fleet", String.class, byte[].class);
-                FleetClient client = new FleetClient(selector, List.of(address.toString()), 1);
+                FleetClient client = new FleetClient(selector, List.of(address.toString()), 1, true);
                 runUntil(selector, client, () -> client.session() != 0);
                 runUntil(selector, client, CompletableFuture.runAsync(() -> client.register("key"))::isDone);
                 assertThat(entries.keySet()).containsExactly("key");
+                runUntil(selector, client, client::usesSecondConnection);
+                runUntil(selector, client, () -> !client.usesSecondConnection()); // its next keep-alive
+                runUntil(selector, client, client::usesSecondConnection);
 
                 assertThat(Polling.within(Duration.ofMinutes(1), entries::isEmpty))
                         .isTrue(); // without keep-alives
