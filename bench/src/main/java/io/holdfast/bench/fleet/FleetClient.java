@@ -11,6 +11,7 @@ import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Outcome;
+import io.holdfast.protocol.v1.Query;
 import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Request;
 import io.holdfast.protocol.v1.Requests;
@@ -21,7 +22,6 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.Welcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Selector;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -39,13 +39,15 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private static final long HELLO_LIMIT = 500;
     private static final long FIRST_BACKOFF = 20;
     private static final long MOST_BACKOFF = 200;
+    private static final long CHECK_PAUSE = 1_000;
+    private static final long RESTING_CHECK_PAUSE = 60_000;
     private static final long SETUP_LIMIT = 60_000;
     private static final long ORIGIN_NANOS = System.nanoTime();
 
     /** Answers without a rest after which a client opens its second connection. */
     private static final int ACTIVE_ANSWERS = 4;
 
-    private final Selector selector;
+    private final Host host;
     private final List<String> addresses;
     private final SplittableRandom random;
     private final boolean mayOpenSecond;
@@ -55,6 +57,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private @Nullable PlainSocket socket;
     private @Nullable KeepAliveSocket second;
     private ClientFrame.@Nullable Builder pending;
+    private Query.@Nullable Builder check;
     private String leader = "";
     private String hint = "";
     private boolean isWelcomed;
@@ -69,11 +72,13 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private long confirm;
     private long leaseFrom;
     private long silentFrom;
+    private long checkedAt;
+    private long checksWithEntry;
     private volatile long due;
 
-    FleetClient(Selector selector, List<String> addresses, long seed, boolean mayOpenSecond) {
+    FleetClient(Host host, List<String> addresses, long seed, boolean mayOpenSecond) {
         this.mayOpenSecond = mayOpenSecond;
-        this.selector = selector;
+        this.host = host;
         this.addresses = addresses;
         this.random = new SplittableRandom(seed);
     }
@@ -102,6 +107,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
             } else if (millis() - silentFrom >= SILENCE + 2 * confirm) {
                 leave(0);
             } else {
+                checkEntry(socket);
                 keepAlive(socket);
             }
         } catch (IOException e) {
@@ -120,8 +126,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
                 .toList();
         String address = hint.isEmpty() ? others.get(turn++ % others.size()) : hint;
         hint = "";
-        socket = new PlainSocket(
-                selector, address, SessionsGrpc.getConnectMethod().getFullMethodName(), this);
+        socket = new PlainSocket(host, address, SessionsGrpc.getConnectMethod().getFullMethodName(), this);
         due = millis() + (welcome.hasSession() ? HELLO_LIMIT : SETUP_LIMIT);
     }
 
@@ -144,6 +149,27 @@ final class FleetClient implements Driver, PlainSocket.Listener {
                 .setHello(welcome.hasSession() ? hello.setResume(welcome.getSession()) : hello));
     }
 
+    /** Reads the entry of the registration, as often as a real client does. */
+    private void checkEntry(PlainSocket to) throws IOException {
+        long now = millis();
+        long pause = welcome.getRestsWithEntries() ? RESTING_CHECK_PAUSE : CHECK_PAUSE;
+        if (check != null && pending == null && now - checkedAt >= pause) {
+            checkedAt = now;
+            isIdle = false;
+            pending = frame(Request.newBuilder().setQuery(check.setId(sequence)));
+            to.send(pending);
+        }
+    }
+
+    /** Returns how many checks have found the entry of the registration. */
+    synchronized long checksWithEntry() {
+        return checksWithEntry;
+    }
+
+    private static ClientFrame.Builder frame(Request.Builder request) {
+        return ClientFrame.newBuilder().setRequests(Requests.newBuilder().addRequests(request));
+    }
+
     /** Sends the time as the nonce, so that the answer contains the start of the lease. */
     private void keepAlive(PlainSocket to) throws IOException {
         long now = millis();
@@ -151,7 +177,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
             closeSecond();
         }
         if (second == null && mayOpenSecond && answersSinceRest >= ACTIVE_ANSWERS) {
-            second = new KeepAliveSocket(selector, to.address, welcome.getSession(), this::answered);
+            second = new KeepAliveSocket(host, to.address, welcome.getSession(), this::answered);
         }
         boolean secondWorks = usesSecondConnection();
         boolean skipsSecond = secondWorks && !usedSession && confirm == 0;
@@ -212,6 +238,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
             silentFrom = Math.max(now, silentFrom);
             if (result.getId() == sequence) {
                 pending = null;
+                checksWithEntry += result.getAnswer().getDict().getFound().hasValue() ? 1 : 0;
                 outcome.complete(result.getOutcome());
             }
         } else {
@@ -270,14 +297,21 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     public void register(String key) {
         Command.Builder open = Command.newBuilder();
         open.getOpenBuilder().setName("fleet").getParametersBuilder().getDictBuilder();
+        long dict = call(open).getOpened().getObject();
+        Value name = Value.newBuilder().setText(key).build();
         Command.Builder put = Command.newBuilder();
         put.getDictBuilder().getBindingBuilder().setTag(session());
         put.getDictBuilder()
-                .setObject(call(open).getOpened().getObject())
+                .setObject(dict)
                 .getPutBuilder()
-                .setKey(Value.newBuilder().setText(key))
+                .setKey(name)
                 .setValue(Value.newBuilder().setBinary(ByteString.copyFrom(new byte[Operation.VALUE_BYTES])));
         call(put);
+        synchronized (this) {
+            check = Query.newBuilder();
+            check.getDictBuilder().setObject(dict).getGetBuilder().setKey(name);
+            checkedAt = millis();
+        }
     }
 
     private Reply call(Command.Builder command) {
@@ -296,8 +330,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         leaseFrom = Math.min(leaseFrom, millis());
         silentFrom = millis();
         due = silentFrom + INTERVAL;
-        Request.Builder request = Request.newBuilder().setCommand(command.setSequence(++sequence));
-        pending = ClientFrame.newBuilder().setRequests(Requests.newBuilder().addRequests(request));
+        pending = frame(Request.newBuilder().setCommand(command.setSequence(++sequence)));
         try {
             if (socket != null && isWelcomed) {
                 socket.send(pending);

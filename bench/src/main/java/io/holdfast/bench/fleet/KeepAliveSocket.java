@@ -6,7 +6,6 @@ import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.SessionsGrpc;
 import java.io.IOException;
-import java.nio.channels.Selector;
 import java.util.function.Consumer;
 
 /** Second connection of a {@link FleetClient}. Times are in milliseconds. Only the thread of the selector uses it. */
@@ -19,12 +18,11 @@ final class KeepAliveSocket implements PlainSocket.Listener {
     private boolean hasAnswered;
     private long silentFrom = FleetClient.millis();
 
-    KeepAliveSocket(Selector selector, String address, SessionKey key, Consumer<KeepAliveAnswer> answers)
-            throws IOException {
+    KeepAliveSocket(Host host, String address, SessionKey key, Consumer<KeepAliveAnswer> answers) throws IOException {
         this.key = key;
         this.answers = answers;
-        this.socket = new PlainSocket(
-                selector, address, SessionsGrpc.getKeepAliveMethod().getFullMethodName(), this);
+        this.socket =
+                new PlainSocket(host, address, SessionsGrpc.getKeepAliveMethod().getFullMethodName(), this);
     }
 
     /** Returns whether an answer has followed the last keep-alive. */

@@ -37,19 +37,21 @@ final class PlainSocket {
     }
 
     /** @param method the full name of the stream's method */
-    PlainSocket(Selector selector, String address, String method, Listener listener) throws IOException {
+    PlainSocket(Host host, String address, String method, Listener listener) throws IOException {
         this.address = address;
         this.method = method;
         this.listener = listener;
         int colon = address.lastIndexOf(':');
         channel = SocketChannel.open();
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true)
+                .bind(host.source())
+                .configureBlocking(false);
         boolean isConnected = channel.connect(
                 new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
         if (isConnected || channel.finishConnect()) { // on loopback, this saves a poll
-            offer(selector);
+            offer(host.selector());
         } else {
-            channel.register(selector, SelectionKey.OP_CONNECT, this);
+            channel.register(host.selector(), SelectionKey.OP_CONNECT, this);
         }
     }
 

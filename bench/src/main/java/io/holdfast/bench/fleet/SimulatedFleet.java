@@ -23,8 +23,9 @@ public final class SimulatedFleet {
         List<FleetClient> clients = new CopyOnWriteArrayList<>();
         Selector selector = Selector.open();
         Thread requests = new Thread(() -> DriverMain.serve(() -> {
+            int number = clients.size();
             FleetClient client =
-                    new FleetClient(selector, addresses, clients.size(), clients.size() < secondConnections);
+                    new FleetClient(Host.of(selector, number), addresses, number, number < secondConnections);
             clients.add(client);
             client.awaitSession();
             return client;

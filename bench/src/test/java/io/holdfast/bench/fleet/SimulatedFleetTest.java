@@ -42,10 +42,11 @@ class SimulatedFleetTest {
             nodes.start(ConfigReader.read(Files.writeString(folder.resolve("holdfast.yaml"), yaml), "n1"));
             try (HoldfastClient real = HoldfastClient.connect(address.toString())) {
                 var entries = real.dict("fleet", String.class, byte[].class);
-                FleetClient client = new FleetClient(selector, List.of(address.toString()), 1, true);
+                FleetClient client = new FleetClient(Host.of(selector, 0), List.of(address.toString()), 1, true);
                 runUntil(selector, client, () -> client.session() != 0);
                 runUntil(selector, client, CompletableFuture.runAsync(() -> client.register("key"))::isDone);
                 assertThat(entries.keySet()).containsExactly("key");
+                runUntil(selector, client, () -> client.checksWithEntry() >= 2);
                 runUntil(selector, client, client::usesSecondConnection);
                 runUntil(selector, client, () -> !client.usesSecondConnection()); // its next keep-alive
                 runUntil(selector, client, client::usesSecondConnection);
