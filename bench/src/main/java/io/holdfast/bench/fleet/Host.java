@@ -8,7 +8,7 @@ import java.nio.channels.Selector;
 
 /**
  * Simulated machine of a {@link FleetClient}. With one address for a whole fleet, the kernel's search for free ports
- * would take most of the time of a failover.
+ * would take much of the time of a failover.
  *
  * @param source the address from which the client connects
  */
