@@ -316,7 +316,7 @@ public final class Batcher implements AutoCloseable {
             metrics.applied(System.nanoTime() - began);
         }
         synchronized (this) {
-            inFlight.remove(entry.flight());
+            inFlight.remove(entry.flight(), entry.isEntry(), clock.getAsLong());
             confirming = false;
             signal();
         }

@@ -15,6 +15,9 @@ final class BatchesInFlight {
     /** Number of further entries in each round trip of a slow network, where entries in flight mostly wait. */
     private static final int ENTRIES_PER_ROUND_TRIP = 6;
 
+    /** Weight of the latest entry in {@link #delayNanos}, and in a rise of {@link #loneNanos}. */
+    private static final double WEIGHT = 0.25;
+
     private final int max;
     private final EntryPace pace;
 
@@ -26,12 +29,22 @@ final class BatchesInFlight {
     /** Estimated units of work of the entries in flight. One large item can have those of several budgets. */
     private long work;
 
+    /** Time in flight of an entry that is alone. That is mostly a sync, which further entries would share. */
+    private long loneNanos;
+
+    /** Mean time that each entry in flight adds to that, in the slowest of network, disk and applying thread. */
+    private long delayNanos;
+
     private long latest;
     private long latestAt;
     private boolean isLatestUncommitted;
 
-    /** Batch in flight, with its estimated units of work and the time of its append. */
-    record Flight(long number, long work, long appendedAt) {}
+    /**
+     * Batch in flight, with its estimated units of work and the time of its append.
+     *
+     * @param position the number of batches in flight after its append
+     */
+    record Flight(long number, long work, long appendedAt, int position) {}
 
     /** @param max the maximum of full entries */
     BatchesInFlight(int max, EntryPace pace) {
@@ -49,7 +62,7 @@ final class BatchesInFlight {
         work += units;
         latestAt = now;
         isLatestUncommitted = true;
-        return new Flight(++latest, units, now);
+        return new Flight(++latest, units, now, count);
     }
 
     void committed(Flight batch) {
@@ -61,11 +74,25 @@ final class BatchesInFlight {
         return spacingNanos == 0 ? now - batch.appendedAt() : 0;
     }
 
-    /** Removes a batch that was applied, or has failed. */
-    void remove(Flight batch) {
+    /** Removes a batch that was applied, or has failed. One that is no entry shows nothing about the disk. */
+    void remove(Flight batch, boolean isEntry, long now) {
         committed(batch);
         count--;
         work -= batch.work();
+        if (isEntry) {
+            learn(now - batch.appendedAt(), batch.position());
+        }
+    }
+
+    private void learn(long nanos, int position) {
+        if (position == 1) {
+            loneNanos = Math.min(nanos, towards(loneNanos, nanos));
+        }
+        delayNanos = towards(delayNanos, Math.max(0, nanos - loneNanos) / position);
+    }
+
+    private static long towards(long mean, long value) {
+        return mean + (long) (WEIGHT * (double) (value - mean));
     }
 
     boolean isEmpty() {
@@ -84,7 +111,7 @@ final class BatchesInFlight {
     /** Returns whether a further entry would be applied soon. On a slow network, entries in flight mostly travel. */
     private boolean hasBudget() {
         return spacingNanos > 0
-                || (work < (long) max * pace.units() && count * pace.busyNanos() < max * EntryPace.ENTRY_NANOS);
+                || (work < (long) max * pace.units() && count * delayNanos < max * EntryPace.ENTRY_NANOS);
     }
 
     /** Returns whether a slow network has room for an entry, when the spacing after the last one has passed. */

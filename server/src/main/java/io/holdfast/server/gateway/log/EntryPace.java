@@ -26,23 +26,17 @@ public final class EntryPace {
      */
     private static final long MEASURED_UNITS = LEAST_UNITS / 4;
 
-    /** Weight of the latest entry in {@link #busyNanos}. */
-    private static final double TIME_WEIGHT = 0.25;
-
     private final LongSupplier nanoTime;
     private final WorkEstimates estimates = new WorkEstimates();
     private long begun;
     private long pausedAt;
     private long pausedNanos;
-    private long ended;
-    private volatile long busyNanos;
     private double nanosPerUnit = (double) ENTRY_NANOS / MOST_UNITS;
     private volatile int units = MOST_UNITS;
 
     /** @param nanoTime the clock, as {@link System#nanoTime} */
     public EntryPace(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.ended = nanoTime.getAsLong();
     }
 
     /**
@@ -51,14 +45,6 @@ public final class EntryPace {
      */
     public int units() {
         return units;
-    }
-
-    /**
-     * Returns the mean time of recent entries, with their queries, less the idle time before each. It exceeds the
-     * target if applying is the slowest stage, and too slow even for the least budget.
-     */
-    long busyNanos() {
-        return busyNanos;
     }
 
     /** Returns the estimates of how many items fit into the budget. */
@@ -88,15 +74,10 @@ public final class EntryPace {
      * @param work the units of work that it took
      */
     public void end(long work) {
-        long idle = begun - ended;
-        ended = nanoTime.getAsLong();
-        long nanos = ended - begun;
-        long mean = busyNanos;
-        busyNanos = mean + (long) (TIME_WEIGHT * (double) (Math.max(0, nanos - idle) - mean));
         if (work < MEASURED_UNITS) {
             return;
         }
-        double measured = (double) (nanos - pausedNanos) / work;
+        double measured = (double) (nanoTime.getAsLong() - begun - pausedNanos) / work;
         // React to a slower machine with the first entry, and to a faster one slowly, because it may become slow again.
         double weight = measured > nanosPerUnit ? 0.5 : 0.1;
         nanosPerUnit += weight * (measured - nanosPerUnit);

@@ -28,13 +28,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -266,27 +266,21 @@ class BatcherTest {
     }
 
     @Test
-    @Timeout(60)
-    void thirdEntryInFlight_waits_whileEntriesAreAppliedSlowly() throws InterruptedException {
-        while (leadership.pace().busyNanos() < 2 * EntryPace.ENTRY_NANOS) {
-            leadership.pace().begin();
-            TimeUnit.NANOSECONDS.sleep(5 * EntryPace.ENTRY_NANOS);
-            leadership.pace().end(0);
-        }
-        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics, System::nanoTime)) {
+    void thirdEntryInFlight_waits_afterASlowEntry() throws InterruptedException {
+        AtomicLong now = new AtomicLong();
+        try (Batcher wide = new Batcher("batcher-wide", 4, MAX_BYTES, leadership, metrics, now::get)) {
             wide.start(results.gateway.service()::newBatch);
+            wide.add(work(0, MAX_BYTES));
+            assertThat(nextBatch()).containsExactly(0);
+            now.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            apply();
+            eventually("it is idle", Duration.ofSeconds(10), wide::isIdle);
+
             IntStream.rangeClosed(1, 4).forEach(i -> wide.add(work(i, MAX_BYTES)));
+
             assertThat(nextBatch()).containsExactly(1);
             assertThat(nextBatch()).containsExactly(2);
             requireNoBatch();
-
-            for (int i = 0; i < 100; i++) {
-                leadership.pace().begin();
-                leadership.pace().end(0);
-            }
-            wide.flush();
-
-            assertThat(nextBatch()).containsExactly(3);
         }
     }
 

@@ -82,19 +82,6 @@ class EntryPaceTest {
         pace.end(20_000);
 
         assertThat(pace.units()).isEqualTo(20_000);
-        assertThat(pace.busyNanos())
-                .as("but it delays the next entry")
-                .isEqualTo(Duration.ofMillis(5_020 / 4).toNanos());
-    }
-
-    @Test
-    void slowEntries_delayNoOthers_ifTheyWaitForASlowerDisk() {
-        for (int i = 0; i < 20; i++) {
-            now += Duration.ofMillis(50).toNanos();
-            entry(2_000, Duration.ofMillis(50));
-        }
-
-        assertThat(pace.busyNanos()).isZero();
     }
 
     private void entry(long work, Duration time) {
