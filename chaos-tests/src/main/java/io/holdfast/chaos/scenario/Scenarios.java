@@ -86,7 +86,7 @@ public final class Scenarios {
         return new Scenario(
                 plan(seed, 1, List.of(), List.of()),
                 command("heap " + options + " --xmx " + xmx, seed),
-                nodes -> nodes.withJvmOptions("-Xmx" + xmx, "-XX:+ExitOnOutOfMemoryError"),
+                nodes -> nodes.withJvmOptions("-Xmx" + xmx, "-XX:+ExitOnOutOfMemoryError", "-Xlog:gc:stdout:utctime"),
                 List.of(),
                 List.of(new Bounds()),
                 List.of(),
