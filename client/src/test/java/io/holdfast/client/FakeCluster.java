@@ -95,7 +95,8 @@ public final class FakeCluster implements AutoCloseable {
     private final Set<StreamObserver<ServerFrame>> sessionStreams = ConcurrentHashMap.newKeySet();
     private long keepAlivesOnSessions;
     private long keepAlivesOnStreams;
-    private boolean keepAliveStreamsRefused;
+    volatile int refusedKeepAliveStreams;
+    private Status keepAliveRefusal = Status.OK;
 
     private final ReentrantLock monitor = new ReentrantLock();
     private final Condition changed = monitor.newCondition();
@@ -226,9 +227,9 @@ public final class FakeCluster implements AutoCloseable {
         });
     }
 
-    /** Ends each new stream for keep-alives. */
-    void refuseKeepAliveStreams(boolean refuse) {
-        locked(() -> keepAliveStreamsRefused = refuse);
+    /** Ends each new stream for keep-alives with that status, unless it is OK. */
+    void refuseKeepAliveStreams(Status status) {
+        locked(() -> keepAliveRefusal = status);
     }
 
     /** Returns the number of streams for keep-alives that belong to a valid session. */
@@ -776,8 +777,9 @@ public final class FakeCluster implements AutoCloseable {
         private boolean receive(SessionKeepAlive keepAlive, boolean first, StreamObserver<KeepAliveAnswer> out) {
             if (first) {
                 Session session = sessions.get(keepAlive.getSession().getSession());
-                if (leader != index || keepAliveStreamsRefused) {
-                    out.onError(Status.UNAVAILABLE.asRuntimeException());
+                if (leader != index || !keepAliveRefusal.isOk()) {
+                    refusedKeepAliveStreams++;
+                    out.onError((leader != index ? Status.UNAVAILABLE : keepAliveRefusal).asRuntimeException());
                     return false;
                 }
                 if (session != null && !keepAlive.getSession().equals(session.key())) {

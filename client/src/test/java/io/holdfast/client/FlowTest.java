@@ -3,10 +3,12 @@ package io.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.holdfast.client.barrier.SharedBarrier;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.value.Typecode;
 import io.holdfast.protocol.v1.Command;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -76,12 +78,29 @@ class FlowTest {
     void keepAlives_goOverTheSessionsConnection_whileTheirOwnIsRefused() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1)) {
             cluster.graceMillis = 200;
-            cluster.refuseKeepAliveStreams(true);
+            cluster.refuseKeepAliveStreams(Status.UNAVAILABLE);
             try (HoldfastClient client = cluster.client().connect()) {
                 cluster.await(() -> cluster.keepAlivesOnSessions() >= 10);
                 assertThat(cluster.keepAliveStreams()).isZero();
-                cluster.refuseKeepAliveStreams(false);
+                cluster.refuseKeepAliveStreams(Status.OK);
                 cluster.await(() -> cluster.keepAliveStreams() == 1);
+                assertThat(client.sessionId()).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void connectionOfKeepAlives_thatALimitHasRefused_isOpenedOnlyAfterSeconds() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(1)) {
+            cluster.refuseKeepAliveStreams(Status.RESOURCE_EXHAUSTED);
+            long began = System.nanoTime();
+            try (HoldfastClient client = cluster.client().connect()) {
+                cluster.await(() -> cluster.refusedKeepAliveStreams > 0);
+                cluster.refuseKeepAliveStreams(Status.OK);
+                cluster.await(() -> cluster.keepAliveStreams() == 1);
+
+                assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(3));
                 assertThat(client.sessionId()).isEqualTo(1);
             }
         }

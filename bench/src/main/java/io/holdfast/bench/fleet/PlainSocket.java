@@ -2,6 +2,7 @@
 package io.holdfast.bench.fleet;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.Status;
 import io.holdfast.protocol.plain.PlainFrames;
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,6 +33,9 @@ final class PlainSocket {
         void started(PlainSocket socket) throws IOException;
 
         void received(PlainSocket socket, byte[] message) throws IOException;
+
+        /** Handles the last frame of the node. {@link #broken} follows. */
+        default void ended(Status status) {}
 
         void broken();
     }
@@ -88,6 +92,7 @@ final class PlainSocket {
             if (type == PlainFrames.MESSAGE) {
                 listener.received(this, payload);
             } else if (type == PlainFrames.END) {
+                listener.ended(PlainFrames.decodeStatus(payload));
                 throw new EOFException();
             } else if (!isAccepted) {
                 isAccepted = true;

@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  * that begin no call.
  */
 final class ClientEventLoops implements AutoCloseable {
-    /** Name of the limit. Only metrics show it: a TCP connection is closed before the client can receive a refusal. */
-    static final String LIMIT = "tcp-connections";
     /** Delay before a connection is closed. A client that reads again until then receives the status of its stream. */
     private static final long CLOSE_MILLIS = 1_000;
 
@@ -88,7 +86,7 @@ final class ClientEventLoops implements AutoCloseable {
                         return connection.newSucceededFuture();
                     }
                 };
-        metrics.watch(LIMIT, limit, this, ClientEventLoops::sockets);
+        metrics.watch(ClientConnections.LIMIT, limit, this, ClientEventLoops::sockets);
     }
 
     private IoHandlerFactory handlers() {
@@ -140,7 +138,7 @@ final class ClientEventLoops implements AutoCloseable {
     private @Nullable ClientConnection admit(Channel connection, @Nullable SocketAddress peer) {
         int sockets = sockets();
         if (sockets - connections.reserve() >= limit) {
-            metrics.refused(LIMIT);
+            metrics.refused(ClientConnections.LIMIT); // the client can receive no refusal
             return null;
         }
         ClientConnection known = peer == null ? null : connections.accepted(peer, sockets, () -> closeSoon(connection));

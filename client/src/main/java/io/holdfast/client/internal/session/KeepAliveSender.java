@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.protocol.v1.Welcome;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 final class KeepAliveSender {
     private static final Logger LOG = LoggerFactory.getLogger(KeepAliveSender.class);
+
+    /** Least pause after a limit of the node has refused the connection. It may refuse thousands of clients. */
+    private static final long REFUSED_MILLIS = 3_000;
 
     private final SessionKeeper keeper;
     private final Channels channels;
@@ -198,6 +202,10 @@ final class KeepAliveSender {
         if (!ended.isProven()) {
             triesRelay = !triesRelay;
         }
+        openAfter(backoff.afterFailure());
+    }
+
+    private void openAfter(long millis) {
         Connection of = leader;
         keeper.later(
                 () -> {
@@ -205,7 +213,7 @@ final class KeepAliveSender {
                         open();
                     }
                 },
-                TimeUnit.MILLISECONDS.toNanos(backoff.afterFailure()));
+                TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     private void broken(KeepAliveConnection broken, Status status) {
@@ -222,7 +230,11 @@ final class KeepAliveSender {
             backoff.reset();
         }
         send(); // uses the connection of the session now
-        reopenLater(broken);
+        if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+            openAfter(ThreadLocalRandom.current().nextLong(REFUSED_MILLIS, 2 * REFUSED_MILLIS));
+        } else {
+            reopenLater(broken);
+        }
     }
 
     private long now() {

@@ -39,6 +39,10 @@ public final class ClientConnection {
         return address;
     }
 
+    boolean isInReserve() {
+        return isInReserve;
+    }
+
     /** Closes the connection some moments later, so that a client that reads by then receives a last status. */
     public void close() {
         close.run();

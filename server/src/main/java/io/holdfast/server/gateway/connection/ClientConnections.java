@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for any thread.
  */
 public final class ClientConnections implements ServerInterceptor {
+    /** Name of the limit of the node's TCP connections, in its metrics. */
+    public static final String LIMIT = "tcp-connections";
+
     /** Number of connections above the quota of an address that stay open until they have received their refusal. */
     private static final int REFUSED_POLITELY = 16;
 
@@ -36,9 +39,10 @@ public final class ClientConnections implements ServerInterceptor {
     private final Quota ofUsers;
     private final ConnectionReserve reserve;
     private final BooleanSupplier needsCredentials;
+    private final LimitMetrics metrics;
 
-    /** Connection and credentials of a call. */
-    public record Origin(ClientConnection connection, Credentials credentials) {}
+    /** Connection and credentials of a call, and all connections of its port. */
+    public record Origin(ClientConnection connection, Credentials credentials, ClientConnections port) {}
 
     /** Creates the registry of a node. */
     public ClientConnections(
@@ -50,6 +54,7 @@ public final class ClientConnections implements ServerInterceptor {
         this.ofAddresses = new Quota("limits.connections-per-address", quotas.connectionsPerAddress(), metrics);
         this.ofUsers = new Quota("limits.connections-per-user", quotas.connectionsPerUser(), metrics);
         this.needsCredentials = needsCredentials;
+        this.metrics = metrics;
     }
 
     /** Returns the number of connections that the node accepts above its limit. Without users, there are no shares. */
@@ -80,6 +85,20 @@ public final class ClientConnections implements ServerInterceptor {
         return connection;
     }
 
+    /**
+     * Returns whether a client may keep a connection only for its keep-alives, and counts a refusal. A session works
+     * without that connection, but is lost without its first one. The reserve has room for both.
+     *
+     * @param unconnected the number of sessions that need a connection, as after a failover
+     */
+    public boolean admitsKeepAlives(ClientConnection connection, int unconnected) {
+        boolean hasRoom = connection.isInReserve() || reserve.leavesSpare(open.size() + unconnected);
+        if (!hasRoom) {
+            metrics.refused(LIMIT);
+        }
+        return hasRoom;
+    }
+
     /** Removes a closed connection. */
     public void closed(SocketAddress peer, ClientConnection connection) {
         open.remove(peer, connection);
@@ -107,8 +126,8 @@ public final class ClientConnections implements ServerInterceptor {
                 Objects.requireNonNullElse(headers.get(Credentials.HEADER), ""),
                 connection.certificate(),
                 connection.address());
-        return Contexts.interceptCall(
-                Context.current().withValue(ORIGIN, new Origin(connection, credentials)), call, headers, next);
+        Context context = Context.current().withValue(ORIGIN, new Origin(connection, credentials, this));
+        return Contexts.interceptCall(context, call, headers, next);
     }
 
     private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Status status) {

@@ -14,6 +14,9 @@ public final class ConnectionReserve {
     /** Least share, and least size of the reserve. */
     public static final int CONNECTIONS_OF_A_CLIENT = 2;
 
+    /** Connections for each one that keep-alive streams leave to new clients and operators. */
+    private static final int CONNECTIONS_PER_SPARE = 64;
+
     private final int limit;
     private final int size;
     private final Multiset<String> users = HashMultiset.create();
@@ -36,6 +39,11 @@ public final class ConnectionReserve {
     /** Returns whether a new connection is in the reserve, if that many sockets are open before it. */
     boolean isNeeded(int open) {
         return open >= limit;
+    }
+
+    /** Returns whether that many connections leave the spare ones free. */
+    boolean leavesSpare(int connections) {
+        return connections <= limit - limit / CONNECTIONS_PER_SPARE;
     }
 
     /** Counts a connection for a user, or returns why the user may not have it. */

@@ -68,6 +68,11 @@ final class SessionLease {
         return user;
     }
 
+    /** Returns whether the client keeps a connection for the session. */
+    boolean needsStream() {
+        return mode == SessionMode.STREAM;
+    }
+
     /** Returns the secret if the calls of a user share the session; else null. */
     @Nullable
     ByteString sharedSecret() {

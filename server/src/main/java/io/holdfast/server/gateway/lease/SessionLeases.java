@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ public final class SessionLeases {
     static final int MOST_ALIGNED = 2_000;
 
     private final ConcurrentHashMap<SessionId, SessionLease> leases = new ConcurrentHashMap<>();
+    private final AtomicInteger withStreams = new AtomicInteger();
     private final long graceNanos;
 
     /** True if a lease may end earlier than the last scan has found. It is set after the change of the lease. */
@@ -49,18 +51,32 @@ public final class SessionLeases {
 
     /** Adds a session that has no connection to this leader yet. Its client has the full time to live to connect. */
     public void restore(SessionId session, SessionRow row, long now) {
-        leases.put(session, new SessionLease(row, now));
+        SessionLease lease = new SessionLease(row, now);
+        if (leases.put(session, lease) == null) {
+            count(lease, 1);
+        }
         mustScan = true;
     }
 
     /** Notes that a new or resumed session has a connection. */
     public void attach(SessionId session, SessionRow row, long now) {
-        SessionLease known = leases.putIfAbsent(session, new SessionLease(row, now));
+        SessionLease lease = new SessionLease(row, now);
+        SessionLease known = leases.putIfAbsent(session, lease);
         if (known == null) {
+            count(lease, 1);
             mustScan = true;
         } else {
             known.attach(now); // this only extends the lease
         }
+    }
+
+    private void count(SessionLease lease, int change) {
+        withStreams.addAndGet(lease.needsStream() ? change : 0);
+    }
+
+    /** Returns the number of sessions whose clients keep a connection, including those that have none now. */
+    public int withStreams() {
+        return withStreams.get();
     }
 
     /** Returns the id of the session's user; 0 if it has none, or if there is no such session. */
@@ -169,7 +185,10 @@ public final class SessionLeases {
     }
 
     public void remove(SessionId session) {
-        leases.remove(session);
+        SessionLease lease = leases.remove(session);
+        if (lease != null) {
+            count(lease, -1);
+        }
     }
 
     /** Gives each session its full time to live again, because the leader itself was paused. */

@@ -43,6 +43,11 @@ final class KeepAliveCall
         return session;
     }
 
+    /** Returns whether the node has room for its connection beside that many further ones. */
+    boolean hasRoom(int unconnected) {
+        return origin == null || origin.port().admitsKeepAlives(origin.connection(), unconnected);
+    }
+
     @Override
     public synchronized boolean isClosed() {
         return closed;

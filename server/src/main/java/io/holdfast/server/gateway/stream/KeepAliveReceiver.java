@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class KeepAliveReceiver {
     private final Confirmations confirmations;
     private final Notices notices;
     private final Function<SessionId, Optional<SessionStream>> streamOf;
+    private final IntSupplier attached;
     private final Set<KeepAliveCall> open = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<SessionId, KeepAliveCall> streams = new ConcurrentHashMap<>();
 
@@ -65,13 +67,16 @@ final class KeepAliveReceiver {
     /**
      * @param unopened holds the streams without a message
      * @param streamOf returns the stream of a session on this node; empty if it has none
+     * @param attached returns the number of sessions that have a stream on this node
      */
     KeepAliveReceiver(
             LeaderLog log,
             UnopenedStreams unopened,
             Notices notices,
-            Function<SessionId, Optional<SessionStream>> streamOf) {
+            Function<SessionId, Optional<SessionStream>> streamOf,
+            IntSupplier attached) {
         this.streamOf = streamOf;
+        this.attached = attached;
         this.confirmations = log.confirmations();
         this.notices = notices;
         this.batcher = log.batcher();
@@ -88,8 +93,8 @@ final class KeepAliveReceiver {
     }
 
     /**
-     * Attaches the stream to the session of the key, and returns the session. Returns null if the key is wrong; the
-     * stream has been ended then.
+     * Attaches the stream to the session of the key, and returns the session. Returns null if it has refused and
+     * ended the stream.
      */
     @Nullable
     SessionId begin(KeepAliveCall stream, SessionKey key) {
@@ -108,6 +113,12 @@ final class KeepAliveReceiver {
         // After a failover, the secret alone must not preserve the session of a user whose credentials were revoked.
         if (now.kernel().policy().isEnabled() && streamOf.apply(session).isEmpty()) {
             stream.end(Status.UNAVAILABLE.withDescription("The session has no connection."));
+            return null;
+        }
+        int unconnected = Math.max(0, now.leases().withStreams() - attached.getAsInt());
+        if (!streams.containsKey(session) && !stream.hasRoom(unconnected)) {
+            stream.end(Status.RESOURCE_EXHAUSTED.withDescription("This node needs its remaining TCP connections for"
+                    + " sessions (limits.connections, or its file descriptors). Use the stream of the session."));
             return null;
         }
         KeepAliveCall before = streams.put(session, stream);

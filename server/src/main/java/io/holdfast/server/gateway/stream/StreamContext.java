@@ -44,7 +44,7 @@ final class StreamContext {
         this.cursors = new OpenCursors(config.self().name());
         this.flow = new FlowControl(config.limits(), log.batcher());
         Notices notices = new Notices(directory, log.confirmations(), flow);
-        this.keepAlives = new KeepAliveReceiver(log, unopened, notices, this::streamOf);
+        this.keepAlives = new KeepAliveReceiver(log, unopened, notices, this::streamOf, this::attached);
         this.permissions = new Permissions(leadership, security);
         OpenStreams open = new OpenStreams(counts.connections(), unopened, permissions::areEnforced, metrics.limits());
         this.streams = new StreamRegistry(open, flow, cursors, keepAlives, notices, leadership);
@@ -60,6 +60,10 @@ final class StreamContext {
                 streams::remove);
         metrics.watch(flow);
         flow.watch(metrics.limits());
+    }
+
+    private int attached() {
+        return streams.attached();
     }
 
     private Optional<SessionStream> streamOf(SessionId session) {

@@ -54,6 +54,11 @@ final class StreamRegistry {
         return attached.get(session);
     }
 
+    /** Returns the number of sessions that have a stream. */
+    int attached() {
+        return attached.size();
+    }
+
     /** Attaches the stream to the session. Returns the stream that it replaces; null if there is none. */
     @Nullable
     SessionStream attach(SessionId session, SessionStream stream) {

@@ -23,9 +23,29 @@ class ClientConnectionsTest {
 
     /** Returns the refusal of a new connection of the user; null if there is none. */
     private String connect(String user, int sockets) {
-        return connections
-                .accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), ++port), sockets, () -> {})
-                .loggedIn(new Login(1, user, "127.0.0.1", policy -> true));
+        return accept(sockets).loggedIn(new Login(1, user, "127.0.0.1", policy -> true));
+    }
+
+    private ClientConnection accept(int sockets) {
+        return connections.accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), ++port), sockets, () -> {});
+    }
+
+    @Test
+    void keepAlives_leaveRoomForSessionsWithoutAConnection_unlessTheyUseTheReserve() {
+        accept(0);
+        ClientConnection second = accept(1);
+
+        assertThat(connections.admitsKeepAlives(second, LIMIT - 2)).isTrue();
+        assertThat(connections.admitsKeepAlives(second, LIMIT - 1)).isFalse();
+        assertThat(connections.admitsKeepAlives(accept(LIMIT), LIMIT)).isTrue();
+    }
+
+    @Test
+    void keepAlives_leaveOneConnectionIn64() {
+        ConnectionReserve large = new ConnectionReserve(6_400, 0);
+
+        assertThat(large.leavesSpare(6_300)).isTrue();
+        assertThat(large.leavesSpare(6_301)).isFalse();
     }
 
     @Test

@@ -57,6 +57,21 @@ class SessionLeasesTest {
     }
 
     @Test
+    void withStreams_countsEachSessionOnce_unlessItMakesSingleCalls() {
+        leases.restore(A, ROW, at(0));
+        leases.restore(A, ROW, at(0));
+        attach(A, 1);
+        attach(B, 1);
+        SessionId http = new SessionId(11);
+        leases.restore(http, ROW.toBuilder().setMode(SessionMode.CALLS).build(), at(1));
+        assertThat(leases.withStreams()).isEqualTo(2);
+
+        leases.detach(B, at(2));
+        List.of(A, A, http).forEach(leases::remove);
+        assertThat(leases.withStreams()).isEqualTo(1);
+    }
+
+    @Test
     void sessionWhoseEndTakesLong_isLoggedOnce() {
         Logger logger = (Logger) LoggerFactory.getLogger(SessionLeases.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
