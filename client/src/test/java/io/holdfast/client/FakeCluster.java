@@ -95,7 +95,7 @@ public final class FakeCluster implements AutoCloseable {
     private final Set<StreamObserver<ServerFrame>> sessionStreams = ConcurrentHashMap.newKeySet();
     private long keepAlivesOnSessions;
     private long keepAlivesOnStreams;
-    volatile int refusedKeepAliveStreams;
+    int refusedKeepAliveStreams;
     private Status keepAliveRefusal = Status.OK;
 
     private final ReentrantLock monitor = new ReentrantLock();
