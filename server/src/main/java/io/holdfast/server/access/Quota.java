@@ -36,6 +36,11 @@ public final class Quota {
         return limit == 0 || owner.isEmpty() ? 0 : Math.max(0, used.merge(owner, 1, Integer::sum) - limit);
     }
 
+    /** Returns whether the owner could take that many further uses. */
+    public synchronized boolean hasRoom(String owner, int further) {
+        return limit == 0 || owner.isEmpty() || used.getOrDefault(owner, 0) + further <= limit;
+    }
+
     /** Ends a use. */
     public synchronized void release(String owner) {
         used.computeIfPresent(owner, (key, count) -> count == 1 ? null : count - 1);

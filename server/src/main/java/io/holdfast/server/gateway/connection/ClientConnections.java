@@ -29,6 +29,10 @@ public final class ClientConnections implements ServerInterceptor {
     /** Name of the limit of the node's TCP connections, in its metrics. */
     public static final String LIMIT = "tcp-connections";
 
+    private static final String ADDRESS_LIMIT = "limits.connections-per-address";
+    private static final String NEEDED =
+            "Send keep-alives over the session's stream. Sessions need the connections that this node has left by ";
+
     /** Number of connections above the quota of an address that stay open until they have received their refusal. */
     private static final int REFUSED_POLITELY = 16;
 
@@ -51,7 +55,7 @@ public final class ClientConnections implements ServerInterceptor {
             LimitMetrics metrics,
             BooleanSupplier needsCredentials) {
         this.reserve = reserve;
-        this.ofAddresses = new Quota("limits.connections-per-address", quotas.connectionsPerAddress(), metrics);
+        this.ofAddresses = new Quota(ADDRESS_LIMIT, quotas.connectionsPerAddress(), metrics);
         this.ofUsers = new Quota("limits.connections-per-user", quotas.connectionsPerUser(), metrics);
         this.needsCredentials = needsCredentials;
         this.metrics = metrics;
@@ -86,17 +90,21 @@ public final class ClientConnections implements ServerInterceptor {
     }
 
     /**
-     * Returns whether a client may keep a connection only for its keep-alives, and counts a refusal. A session works
-     * without that connection, but is lost without its first one. The reserve has room for both.
+     * Returns why a client may not keep a connection only for its keep-alives; null if it may. A session works without
+     * that connection, but is lost without its first one. The reserve has room for both.
      *
-     * @param unconnected the number of sessions that need a connection, as after a failover
+     * @param unconnected the number of sessions that need a connection, as after a failover; each may have any address
      */
-    public boolean admitsKeepAlives(ClientConnection connection, int unconnected) {
-        boolean hasRoom = connection.isInReserve() || reserve.leavesSpare(open.size() + unconnected);
-        if (!hasRoom) {
+    public @Nullable String refuseKeepAlives(ClientConnection connection, int unconnected) {
+        if (!connection.isInReserve() && !reserve.leavesSpare(open.size() + unconnected)) {
             metrics.refused(LIMIT);
+            return NEEDED + "limits.connections, or its file descriptors.";
         }
-        return hasRoom;
+        if (!ofAddresses.hasRoom(connection.address(), unconnected)) {
+            metrics.refused(ADDRESS_LIMIT);
+            return NEEDED + ADDRESS_LIMIT + ".";
+        }
+        return null;
     }
 
     /** Removes a closed connection. */

@@ -43,9 +43,10 @@ final class KeepAliveCall
         return session;
     }
 
-    /** Returns whether the node has room for its connection beside that many further ones. */
-    boolean hasRoom(int unconnected) {
-        return origin == null || origin.port().admitsKeepAlives(origin.connection(), unconnected);
+    /** Returns why the node has no room for its connection beside that many further ones; null if it has. */
+    @Nullable
+    String refusal(int unconnected) {
+        return origin == null ? null : origin.port().refuseKeepAlives(origin.connection(), unconnected);
     }
 
     @Override

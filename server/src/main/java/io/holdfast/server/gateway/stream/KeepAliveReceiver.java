@@ -116,9 +116,9 @@ final class KeepAliveReceiver {
             return null;
         }
         int unconnected = Math.max(0, now.leases().withStreams() - attached.getAsInt());
-        if (!streams.containsKey(session) && !stream.hasRoom(unconnected)) {
-            stream.end(Status.RESOURCE_EXHAUSTED.withDescription("This node needs its remaining TCP connections for"
-                    + " sessions (limits.connections, or its file descriptors). Use the stream of the session."));
+        String refusal = streams.containsKey(session) ? null : stream.refusal(unconnected);
+        if (refusal != null) {
+            stream.end(Status.RESOURCE_EXHAUSTED.withDescription(refusal));
             return null;
         }
         KeepAliveCall before = streams.put(session, stream);

@@ -35,9 +35,24 @@ class ClientConnectionsTest {
         accept(0);
         ClientConnection second = accept(1);
 
-        assertThat(connections.admitsKeepAlives(second, LIMIT - 2)).isTrue();
-        assertThat(connections.admitsKeepAlives(second, LIMIT - 1)).isFalse();
-        assertThat(connections.admitsKeepAlives(accept(LIMIT), LIMIT)).isTrue();
+        assertThat(connections.refuseKeepAlives(second, LIMIT - 2)).isNull();
+        assertThat(connections.refuseKeepAlives(second, LIMIT - 1)).contains("limits.connections,");
+        assertThat(connections.refuseKeepAlives(accept(LIMIT), LIMIT)).isNull();
+    }
+
+    @Test
+    void keepAlives_leaveRoomInTheQuotaOfTheirAddress() {
+        ClientConnections limited = new ClientConnections(
+                new SecurityConfig.Quotas(3, 0, 0, 0, 0, 0),
+                new ConnectionReserve(LIMIT, 0),
+                new LimitMetrics(new SimpleMeterRegistry()),
+                () -> false);
+        limited.accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), 0, () -> {});
+        ClientConnection second =
+                limited.accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), 2), 1, () -> {});
+
+        assertThat(limited.refuseKeepAlives(second, 1)).isNull();
+        assertThat(limited.refuseKeepAlives(second, 2)).contains("limits.connections-per-address");
     }
 
     @Test
