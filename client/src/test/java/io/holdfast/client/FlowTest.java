@@ -107,6 +107,22 @@ class FlowTest {
     }
 
     @Test
+    @Tag("slow")
+    void connectionOfKeepAlives_thatFailsAgainAndAgain_isOpenedOnlyAfterSeconds() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(1)) {
+            cluster.refuseKeepAliveStreams(Status.UNAVAILABLE);
+            long began = System.nanoTime();
+            try (HoldfastClient client = cluster.client().connect()) {
+                cluster.await(() -> cluster.refusedKeepAliveStreams > 21);
+                cluster.await(() -> cluster.refusedKeepAliveStreams > 22);
+
+                assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(6));
+                assertThat(client.sessionId()).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
     void brokenSession_takesItsKeepAlivesAlong_andTheNextConnectionHasItsOwn() throws Exception {
         try (FakeCluster cluster = new FakeCluster(2);
                 HoldfastClient client = cluster.client().connect()) {

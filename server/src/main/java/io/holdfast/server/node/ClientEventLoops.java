@@ -22,6 +22,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
 import io.holdfast.server.gateway.connection.ClientConnection;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.metrics.LimitMetrics;
+import io.holdfast.server.metrics.LogLimit;
 import io.holdfast.server.plain.PlainService;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.tls.PortTls;
@@ -33,6 +34,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Event loops of the client port. They close TCP connections above a limit as soon as these are accepted: each
@@ -41,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * that begin no call.
  */
 final class ClientEventLoops implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientEventLoops.class);
+
     /** Delay before a connection is closed. A client that reads again until then receives the status of its stream. */
     private static final long CLOSE_MILLIS = 1_000;
 
@@ -56,6 +61,7 @@ final class ClientEventLoops implements AutoCloseable {
     private final ClientConnections connections;
     private final Optional<PortTls> tls;
     private final boolean epoll = Epoll.isAvailable(); // the same choice as in gRPC
+    private final LogLimit refusals = new LogLimit();
     private final AtomicInteger open = new AtomicInteger();
     private final EventLoopGroup accepting;
     private final EventLoopGroup serving;
@@ -138,7 +144,10 @@ final class ClientEventLoops implements AutoCloseable {
     private @Nullable ClientConnection admit(Channel connection, @Nullable SocketAddress peer) {
         int sockets = sockets();
         if (sockets - connections.reserve() >= limit) {
-            metrics.refused(ClientConnections.LIMIT); // the client can receive no refusal
+            metrics.refused(ClientConnections.LIMIT);
+            if (refusals.admits(ClientConnections.LIMIT)) { // the client cannot learn the reason
+                LOG.warn("closing new connections limit={}: raise limits.connections and ulimit -n", limit);
+            }
             return null;
         }
         ClientConnection known = peer == null ? null : connections.accepted(peer, sockets, () -> closeSoon(connection));

@@ -12,6 +12,8 @@ import io.holdfast.server.fixture.LocalCluster;
 import io.holdfast.server.fixture.RawKeepAlives;
 import io.holdfast.server.fixture.RawStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,10 +24,38 @@ import org.junit.jupiter.api.io.TempDir;
 class ScarceConnectionsTest {
     private static final NodeConfig.Counts FOUR_CONNECTIONS = new NodeConfig.Counts(3, 4, 4, 2, 2, 20_000);
 
+    /** Returns a cluster whose sessions outlast the test without keep-alives. */
+    private static Configs configs(Path folder) {
+        return Configs.of("scarce", folder, 1).leases(Duration.ofMinutes(4), Duration.ofMinutes(1));
+    }
+
+    @Test
+    void secondConnection_givesWayToNewSessions(@TempDir Path folder) {
+        NodeConfig.Counts sixteen = new NodeConfig.Counts(16, 16, 16, 2, 2, 20_000);
+        List<RawStream> clients = new ArrayList<>();
+        try (LocalCluster cluster = new LocalCluster(configs(folder).counts(sixteen));
+                RawKeepAlives second = RawKeepAlives.to(cluster.client("n1"))) {
+            cluster.startAll().awaitReady();
+            clients.add(RawStream.to(cluster.client("n1")));
+            SessionKey first = clients.get(0).open().getSession();
+            RawKeepAlives.Stream keepAlives = second.open();
+            keepAlives.prove(first);
+            while (clients.size() < 15) {
+                clients.add(RawStream.to(cluster.client("n1")));
+                clients.get(clients.size() - 1).open();
+            }
+
+            keepAlives.prove(first);
+
+            assertThat(keepAlives.end().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+        } finally {
+            clients.forEach(RawStream::close);
+        }
+    }
+
     @Test
     void newLeader_keepsAConnectionForEachSessionThatHasNotReturned(@TempDir Path folder) {
-        try (LocalCluster cluster =
-                new LocalCluster(Configs.of("scarce", folder, 1).counts(FOUR_CONNECTIONS))) {
+        try (LocalCluster cluster = new LocalCluster(configs(folder).counts(FOUR_CONNECTIONS))) {
             cluster.startAll().awaitReady();
             List<SessionKey> sessions;
             try (RawStream a = RawStream.to(cluster.client("n1"));

@@ -29,6 +29,9 @@ final class KeepAliveSender {
     /** Least pause after a limit of the node has refused the connection. It may refuse thousands of clients. */
     private static final long REFUSED_MILLIS = 3_000;
 
+    /** Number of failures in a row that count as such a refusal. A full node closes connections without a status. */
+    private static final int MANY_FAILURES = 20;
+
     private final SessionKeeper keeper;
     private final Channels channels;
     private final Connection.Events answers;
@@ -202,7 +205,11 @@ final class KeepAliveSender {
         if (!ended.isProven()) {
             triesRelay = !triesRelay;
         }
-        openAfter(backoff.afterFailure());
+        openAfter(backoff.failures() < MANY_FAILURES ? backoff.afterFailure() : refusedMillis());
+    }
+
+    private static long refusedMillis() {
+        return ThreadLocalRandom.current().nextLong(REFUSED_MILLIS, 2 * REFUSED_MILLIS);
     }
 
     private void openAfter(long millis) {
@@ -231,7 +238,7 @@ final class KeepAliveSender {
         }
         send(); // uses the connection of the session now
         if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-            openAfter(ThreadLocalRandom.current().nextLong(REFUSED_MILLIS, 2 * REFUSED_MILLIS));
+            openAfter(refusedMillis());
         } else {
             reopenLater(broken);
         }

@@ -17,17 +17,26 @@ public final class ClientConnection {
     private final Runnable close;
     private final Quota ofUsers;
     private final ConnectionReserve reserve;
+    private final SecondConnections seconds;
     private final boolean isInReserve;
     private final Set<String> users = new HashSet<>();
     private final AtomicLong received = new AtomicLong();
     private boolean closed;
+    private boolean isCounted;
     private volatile @Nullable X509Certificate certificate;
     private volatile @Nullable String refusal;
     private volatile @Nullable ScheduledExecutorService eventLoop;
     private volatile boolean used;
     private volatile boolean trusted;
 
-    ClientConnection(String address, Runnable close, Quota ofUsers, ConnectionReserve reserve, boolean isInReserve) {
+    ClientConnection(
+            String address,
+            Runnable close,
+            Quota ofUsers,
+            ConnectionReserve reserve,
+            SecondConnections seconds,
+            boolean isInReserve) {
+        this.seconds = seconds;
         this.reserve = reserve;
         this.isInReserve = isInReserve;
         this.address = address;
@@ -37,10 +46,6 @@ public final class ClientConnection {
 
     String address() {
         return address;
-    }
-
-    boolean isInReserve() {
-        return isInReserve;
     }
 
     /** Closes the connection some moments later, so that a client that reads by then receives a last status. */
@@ -95,8 +100,20 @@ public final class ClientConnection {
     }
 
     /** Notes that the client needs no credentials, or has shown valid ones. */
-    public void trust() {
+    public synchronized void trust() {
+        if (!trusted && !closed) {
+            isCounted = true;
+            seconds.countTrusted(+1);
+        }
         trusted = true;
+    }
+
+    /** Notes that the connection is about to end, so that no other one must make room for it. */
+    synchronized void leaves() {
+        if (isCounted) {
+            isCounted = false;
+            seconds.countTrusted(-1);
+        }
     }
 
     /** Returns whether the client needs no credentials, or has shown valid ones. */
@@ -127,6 +144,7 @@ public final class ClientConnection {
 
     synchronized void closed() {
         closed = true;
+        leaves();
         users.forEach(ofUsers::release);
         users.forEach(reserve::release);
         users.clear();

@@ -29,9 +29,7 @@ public final class ClientConnections implements ServerInterceptor {
     /** Name of the limit of the node's TCP connections, in its metrics. */
     public static final String LIMIT = "tcp-connections";
 
-    private static final String ADDRESS_LIMIT = "limits.connections-per-address";
-    private static final String NEEDED =
-            "Send keep-alives over the session's stream. Sessions need the connections that this node has left by ";
+    static final String ADDRESS_LIMIT = "limits.connections-per-address";
 
     /** Number of connections above the quota of an address that stay open until they have received their refusal. */
     private static final int REFUSED_POLITELY = 16;
@@ -43,10 +41,10 @@ public final class ClientConnections implements ServerInterceptor {
     private final Quota ofUsers;
     private final ConnectionReserve reserve;
     private final BooleanSupplier needsCredentials;
-    private final LimitMetrics metrics;
+    private final SecondConnections seconds;
 
-    /** Connection and credentials of a call, and all connections of its port. */
-    public record Origin(ClientConnection connection, Credentials credentials, ClientConnections port) {}
+    /** Connection and credentials of a call, and the rules for the second connections of its port. */
+    public record Origin(ClientConnection connection, Credentials credentials, SecondConnections seconds) {}
 
     /** Creates the registry of a node. */
     public ClientConnections(
@@ -58,7 +56,11 @@ public final class ClientConnections implements ServerInterceptor {
         this.ofAddresses = new Quota(ADDRESS_LIMIT, quotas.connectionsPerAddress(), metrics);
         this.ofUsers = new Quota("limits.connections-per-user", quotas.connectionsPerUser(), metrics);
         this.needsCredentials = needsCredentials;
-        this.metrics = metrics;
+        this.seconds = new SecondConnections(reserve, this::reserve, open::size, ofAddresses, metrics);
+    }
+
+    SecondConnections seconds() {
+        return seconds;
     }
 
     /** Returns the number of connections that the node accepts above its limit. Without users, there are no shares. */
@@ -75,8 +77,8 @@ public final class ClientConnections implements ServerInterceptor {
      */
     public @Nullable ClientConnection accepted(SocketAddress peer, int sockets, Runnable close) {
         String address = PortTls.addressOf(peer);
-        ClientConnection connection =
-                new ClientConnection(address, close, ofUsers, reserve, reserve() > 0 && reserve.isNeeded(sockets));
+        ClientConnection connection = new ClientConnection(
+                address, close, ofUsers, reserve, seconds, reserve() > 0 && reserve.isNeeded(sockets));
         int excess = ofAddresses.take(address);
         if (excess > 0) {
             connection.refuseCalls("The address " + ofAddresses.refuse(address));
@@ -87,24 +89,6 @@ public final class ClientConnections implements ServerInterceptor {
         }
         open.put(peer, connection);
         return connection;
-    }
-
-    /**
-     * Returns why a client may not keep a connection only for its keep-alives; null if it may. A session works without
-     * that connection, but is lost without its first one. The reserve has room for both.
-     *
-     * @param unconnected the number of sessions that need a connection, as after a failover; each may have any address
-     */
-    public @Nullable String refuseKeepAlives(ClientConnection connection, int unconnected) {
-        if (!connection.isInReserve() && !reserve.leavesSpare(open.size() + unconnected)) {
-            metrics.refused(LIMIT);
-            return NEEDED + "limits.connections, or its file descriptors.";
-        }
-        if (!ofAddresses.hasRoom(connection.address(), unconnected)) {
-            metrics.refused(ADDRESS_LIMIT);
-            return NEEDED + ADDRESS_LIMIT + ".";
-        }
-        return null;
     }
 
     /** Removes a closed connection. */
@@ -134,7 +118,7 @@ public final class ClientConnections implements ServerInterceptor {
                 Objects.requireNonNullElse(headers.get(Credentials.HEADER), ""),
                 connection.certificate(),
                 connection.address());
-        Context context = Context.current().withValue(ORIGIN, new Origin(connection, credentials, this));
+        Context context = Context.current().withValue(ORIGIN, new Origin(connection, credentials, seconds));
         return Contexts.interceptCall(context, call, headers, next);
     }
 

@@ -14,9 +14,6 @@ public final class ConnectionReserve {
     /** Least share, and least size of the reserve. */
     public static final int CONNECTIONS_OF_A_CLIENT = 2;
 
-    /** Connections for each one that keep-alive streams leave to new clients and operators. */
-    private static final int CONNECTIONS_PER_SPARE = 64;
-
     private final int limit;
     private final int size;
     private final Multiset<String> users = HashMultiset.create();
@@ -41,14 +38,18 @@ public final class ConnectionReserve {
         return open >= limit;
     }
 
-    /** Returns whether that many connections leave the spare ones free. */
-    boolean leavesSpare(int connections) {
-        return connections <= limit - limit / CONNECTIONS_PER_SPARE;
+    int limit() {
+        return limit;
+    }
+
+    /** Returns whether a user may not use the reserve. */
+    synchronized boolean hasShare(String user) {
+        return users.count(user) >= Math.max(CONNECTIONS_OF_A_CLIENT, UserShares.share(limit));
     }
 
     /** Counts a connection for a user, or returns why the user may not have it. */
     synchronized @Nullable String take(String user, boolean isInReserve) {
-        if (isInReserve && users.count(user) >= Math.max(CONNECTIONS_OF_A_CLIENT, UserShares.share(limit))) {
+        if (isInReserve && hasShare(user)) {
             return "This node has reached its limit of " + limit + " TCP connections (limits.connections), and the user"
                     + " has its share of them. Close unused clients, or raise the limit on all nodes.";
         }

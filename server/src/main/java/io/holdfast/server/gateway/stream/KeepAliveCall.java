@@ -8,6 +8,7 @@ import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.KeepAliveAnswer;
 import io.holdfast.protocol.v1.SessionKeepAlive;
 import io.holdfast.server.gateway.connection.ClientConnections;
+import io.holdfast.server.gateway.connection.SecondConnections;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,10 +44,18 @@ final class KeepAliveCall
         return session;
     }
 
-    /** Returns why the node has no room for its connection beside that many further ones; null if it has. */
-    @Nullable
-    String refusal(int unconnected) {
-        return origin == null ? null : origin.port().refuseKeepAlives(origin.connection(), unconnected);
+    /** Ends the stream, and returns true, if other clients need its connection ({@link SecondConnections}). */
+    boolean givesWay(boolean isNew, String user, int unconnected) {
+        if (origin == null) {
+            return false;
+        }
+        String refusal = isNew
+                ? origin.seconds().checkNew(origin.connection(), user, unconnected)
+                : origin.seconds().checkAgain(origin.connection(), user, unconnected);
+        if (refusal != null) {
+            end(Status.RESOURCE_EXHAUSTED.withDescription(refusal));
+        }
+        return refusal != null;
     }
 
     @Override

@@ -115,10 +115,7 @@ final class KeepAliveReceiver {
             stream.end(Status.UNAVAILABLE.withDescription("The session has no connection."));
             return null;
         }
-        int unconnected = Math.max(0, now.leases().withStreams() - attached.getAsInt());
-        String refusal = streams.containsKey(session) ? null : stream.refusal(unconnected);
-        if (refusal != null) {
-            stream.end(Status.RESOURCE_EXHAUSTED.withDescription(refusal));
+        if (!streams.containsKey(session) && givesWay(now, session, stream, true)) {
             return null;
         }
         KeepAliveCall before = streams.put(session, stream);
@@ -141,9 +138,15 @@ final class KeepAliveReceiver {
         LeaderTerm now = leadership.current();
         if (now == null) {
             stream.leadershipLost();
-        } else {
+        } else if (!givesWay(now, session, stream, false)) {
             arrived(now, session, stream, nonce);
         }
+    }
+
+    private boolean givesWay(LeaderTerm now, SessionId session, KeepAliveCall stream, boolean isNew) {
+        String user =
+                streamOf.apply(session).map(own -> own.identity.login().name()).orElse("");
+        return stream.givesWay(isNew, user, Math.max(0, now.leases().withStreams() - attached.getAsInt()));
     }
 
     /**

@@ -23,44 +23,9 @@ class ClientConnectionsTest {
 
     /** Returns the refusal of a new connection of the user; null if there is none. */
     private String connect(String user, int sockets) {
-        return accept(sockets).loggedIn(new Login(1, user, "127.0.0.1", policy -> true));
-    }
-
-    private ClientConnection accept(int sockets) {
-        return connections.accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), ++port), sockets, () -> {});
-    }
-
-    @Test
-    void keepAlives_leaveRoomForSessionsWithoutAConnection_unlessTheyUseTheReserve() {
-        accept(0);
-        ClientConnection second = accept(1);
-
-        assertThat(connections.refuseKeepAlives(second, LIMIT - 2)).isNull();
-        assertThat(connections.refuseKeepAlives(second, LIMIT - 1)).contains("limits.connections,");
-        assertThat(connections.refuseKeepAlives(accept(LIMIT), LIMIT)).isNull();
-    }
-
-    @Test
-    void keepAlives_leaveRoomInTheQuotaOfTheirAddress() {
-        ClientConnections limited = new ClientConnections(
-                new SecurityConfig.Quotas(3, 0, 0, 0, 0, 0),
-                new ConnectionReserve(LIMIT, 0),
-                new LimitMetrics(new SimpleMeterRegistry()),
-                () -> false);
-        limited.accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), 0, () -> {});
-        ClientConnection second =
-                limited.accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), 2), 1, () -> {});
-
-        assertThat(limited.refuseKeepAlives(second, 1)).isNull();
-        assertThat(limited.refuseKeepAlives(second, 2)).contains("limits.connections-per-address");
-    }
-
-    @Test
-    void keepAlives_leaveOneConnectionIn64() {
-        ConnectionReserve large = new ConnectionReserve(6_400, 0);
-
-        assertThat(large.leavesSpare(6_300)).isTrue();
-        assertThat(large.leavesSpare(6_301)).isFalse();
+        return connections
+                .accepted(new InetSocketAddress(InetAddress.getLoopbackAddress(), ++port), sockets, () -> {})
+                .loggedIn(new Login(1, user, "127.0.0.1", policy -> true));
     }
 
     @Test
