@@ -4,6 +4,7 @@ package io.holdfast.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.raft.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +98,38 @@ class LauncherTest {
                 .singleElement()
                 .asString()
                 .startsWith("holdfast ");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(60)
+    void nodesThatStartTogether_buildACheckoutOnce() throws Exception {
+        FileTrees.delete(home.resolve("lib"));
+        Files.copy(home.resolve("jdk/bin/java"), home.resolve("jdk/bin/javac"));
+        Path maven = write("tools/mvn", """
+                #!/bin/sh
+                echo build >>builds
+                until [ -e may-end ]; do sleep 0.01; done
+                mkdir -p cli/target/lib cli/target/classes chaos-tests/target/lib chaos-tests/target/classes
+                """);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder node = new ProcessBuilder("bash", home + "/bin/holdfast", "node").redirectErrorStream(true);
+        node.environment().put("JAVA_HOME", home + "/jdk");
+        node.environment().merge("PATH", home + "/tools:", (rest, tools) -> tools + rest);
+
+        Process first = node.start();
+        Process second;
+        try {
+            assertThat(first.inputReader().readLine()).startsWith("Building Holdfast");
+            second = node.start();
+            assertThat(second.inputReader().readLine()).startsWith("Waiting for another build");
+        } finally {
+            write("may-end", "");
+        }
+
+        assertThat(first.inputReader().lines()).contains("io.holdfast.cli.Main");
+        assertThat(second.inputReader().lines()).contains("io.holdfast.cli.Main");
+        assertThat(home.resolve("builds")).hasContent("build");
     }
 
     @Test
