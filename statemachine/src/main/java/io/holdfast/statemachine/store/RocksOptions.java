@@ -48,6 +48,15 @@ final class RocksOptions implements AutoCloseable {
      */
     private static final double BLOB_GARBAGE = 0.5;
     /**
+     * Number of new tables from which RocksDB delays writes. A compaction that moves large values can take ten seconds,
+     * in which further ones fill more than RocksDB's 20. Their tables are tiny, because the values are in blob files.
+     */
+    private static final int DELAYING_TABLES = 48;
+
+    /** Number of new tables from which it stops writes. Each one costs a read a check of its filter. */
+    private static final int STOPPING_TABLES = 64;
+
+    /**
      * Number of shards of the cache, as a power of two. RocksDB's default is 64 shards of 1 MiB. A few filters of 0.5
      * MiB in one shard would evict each other, and every read of a missing row would load filters again.
      */
@@ -79,6 +88,8 @@ final class RocksOptions implements AutoCloseable {
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(4L << 20)
                 .setLevel0FileNumCompactionTrigger(NewTables.MOST)
+                .setLevel0SlowdownWritesTrigger(DELAYING_TABLES)
+                .setLevel0StopWritesTrigger(STOPPING_TABLES)
                 .setMaxBytesForLevelBase(MEMTABLES * memory.memtableBytes()) // full tables are merged sooner
                 .setTargetFileSizeBase(TABLE_BYTES)
                 .setTargetFileSizeMultiplier(TABLE_GROWTH)
