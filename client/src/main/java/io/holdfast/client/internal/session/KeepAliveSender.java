@@ -202,7 +202,9 @@ final class KeepAliveSender {
     }
 
     private void reopenLater(KeepAliveConnection ended) {
-        if (!ended.isProven()) {
+        if (ended.isProven()) {
+            backoff.reset();
+        } else {
             triesRelay = !triesRelay;
         }
         openAfter(backoff.failures() < MANY_FAILURES ? backoff.afterFailure() : refusedMillis());
@@ -232,9 +234,6 @@ final class KeepAliveSender {
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             known = false; // a node without this call receives keep-alives over the connection of the session
             return;
-        }
-        if (broken.isProven()) {
-            backoff.reset();
         }
         send(); // uses the connection of the session now
         if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
