@@ -17,7 +17,7 @@ public final class ClientConnection {
     private final Runnable close;
     private final Quota ofUsers;
     private final ConnectionReserve reserve;
-    private final SecondConnections seconds;
+    private final SecondConnections secondConnections;
     private final boolean isInReserve;
     private final Set<String> users = new HashSet<>();
     private final AtomicLong received = new AtomicLong();
@@ -34,9 +34,9 @@ public final class ClientConnection {
             Runnable close,
             Quota ofUsers,
             ConnectionReserve reserve,
-            SecondConnections seconds,
+            SecondConnections secondConnections,
             boolean isInReserve) {
-        this.seconds = seconds;
+        this.secondConnections = secondConnections;
         this.reserve = reserve;
         this.isInReserve = isInReserve;
         this.address = address;
@@ -103,7 +103,7 @@ public final class ClientConnection {
     public synchronized void trust() {
         if (!trusted && !closed) {
             isCounted = true;
-            seconds.countTrusted(+1);
+            secondConnections.countTrusted(+1);
         }
         trusted = true;
     }
@@ -112,7 +112,7 @@ public final class ClientConnection {
     synchronized void leaves() {
         if (isCounted) {
             isCounted = false;
-            seconds.countTrusted(-1);
+            secondConnections.countTrusted(-1);
         }
     }
 

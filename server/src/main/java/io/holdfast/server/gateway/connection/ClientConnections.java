@@ -41,10 +41,10 @@ public final class ClientConnections implements ServerInterceptor {
     private final Quota ofUsers;
     private final ConnectionReserve reserve;
     private final BooleanSupplier needsCredentials;
-    private final SecondConnections seconds;
+    private final SecondConnections secondConnections;
 
     /** Connection and credentials of a call, and the rules for the second connections of its port. */
-    public record Origin(ClientConnection connection, Credentials credentials, SecondConnections seconds) {}
+    public record Origin(ClientConnection connection, Credentials credentials, SecondConnections secondConnections) {}
 
     /** Creates the registry of a node. */
     public ClientConnections(
@@ -56,11 +56,11 @@ public final class ClientConnections implements ServerInterceptor {
         this.ofAddresses = new Quota(ADDRESS_LIMIT, quotas.connectionsPerAddress(), metrics);
         this.ofUsers = new Quota("limits.connections-per-user", quotas.connectionsPerUser(), metrics);
         this.needsCredentials = needsCredentials;
-        this.seconds = new SecondConnections(reserve, this::reserve, open::size, ofAddresses, metrics);
+        this.secondConnections = new SecondConnections(reserve, this::reserve, open::size, ofAddresses, metrics);
     }
 
-    SecondConnections seconds() {
-        return seconds;
+    SecondConnections secondConnections() {
+        return secondConnections;
     }
 
     /** Returns the number of connections that the node accepts above its limit. Without users, there are no shares. */
@@ -78,7 +78,7 @@ public final class ClientConnections implements ServerInterceptor {
     public @Nullable ClientConnection accepted(SocketAddress peer, int sockets, Runnable close) {
         String address = PortTls.addressOf(peer);
         ClientConnection connection = new ClientConnection(
-                address, close, ofUsers, reserve, seconds, reserve() > 0 && reserve.isNeeded(sockets));
+                address, close, ofUsers, reserve, secondConnections, reserve() > 0 && reserve.isNeeded(sockets));
         int excess = ofAddresses.take(address);
         if (excess > 0) {
             connection.refuseCalls("The address " + ofAddresses.refuse(address));
@@ -118,7 +118,7 @@ public final class ClientConnections implements ServerInterceptor {
                 Objects.requireNonNullElse(headers.get(Credentials.HEADER), ""),
                 connection.certificate(),
                 connection.address());
-        Context context = Context.current().withValue(ORIGIN, new Origin(connection, credentials, seconds));
+        Context context = Context.current().withValue(ORIGIN, new Origin(connection, credentials, secondConnections));
         return Contexts.interceptCall(context, call, headers, next);
     }
 

@@ -50,8 +50,8 @@ final class KeepAliveCall
             return false;
         }
         String refusal = isNew
-                ? origin.seconds().checkNew(origin.connection(), user, unconnected)
-                : origin.seconds().checkAgain(origin.connection(), user, unconnected);
+                ? origin.secondConnections().checkNew(origin.connection(), user, unconnected)
+                : origin.secondConnections().checkAgain(origin.connection(), user, unconnected);
         if (refusal != null) {
             end(Status.RESOURCE_EXHAUSTED.withDescription(refusal));
         }

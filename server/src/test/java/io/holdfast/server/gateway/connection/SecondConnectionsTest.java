@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SecondConnectionsTest {
     private ClientConnections connections;
-    private SecondConnections seconds;
+    private SecondConnections rules;
     private int open;
 
     private void start(int limit, int reserve, int perAddress) {
@@ -26,7 +26,7 @@ class SecondConnectionsTest {
                 new ConnectionReserve(limit, reserve),
                 new LimitMetrics(new SimpleMeterRegistry()),
                 () -> true);
-        seconds = connections.seconds();
+        rules = connections.secondConnections();
     }
 
     private static InetSocketAddress peer(int number) {
@@ -51,8 +51,8 @@ class SecondConnectionsTest {
         accept();
         ClientConnection second = accept();
 
-        assertThat(seconds.checkNew(second, "", usable - 2)).isNull();
-        assertThat(seconds.checkNew(second, "", usable - 1)).contains("limits.connections,");
+        assertThat(rules.checkNew(second, "", usable - 2)).isNull();
+        assertThat(rules.checkNew(second, "", usable - 1)).contains("limits.connections,");
     }
 
     @Test
@@ -61,8 +61,8 @@ class SecondConnectionsTest {
         accept();
         ClientConnection second = accept();
 
-        assertThat(seconds.checkNew(second, "", 1)).isNull();
-        assertThat(seconds.checkNew(second, "", 2)).contains("limits.connections-per-address");
+        assertThat(rules.checkNew(second, "", 1)).isNull();
+        assertThat(rules.checkNew(second, "", 2)).contains("limits.connections-per-address");
     }
 
     @Test
@@ -74,7 +74,7 @@ class SecondConnectionsTest {
         connections.closed(peer(62), all.get(62));
 
         assertThat(all)
-                .filteredOn(each -> seconds.checkAgain(each, "ann", 1) != null)
+                .filteredOn(each -> rules.checkAgain(each, "ann", 1) != null)
                 .hasSize(3);
     }
 
@@ -86,7 +86,7 @@ class SecondConnectionsTest {
             accept();
         }
 
-        assertThat(seconds.checkAgain(second, "ann", 0)).isNull();
+        assertThat(rules.checkAgain(second, "ann", 0)).isNull();
     }
 
     @Test
@@ -97,8 +97,8 @@ class SecondConnectionsTest {
         connect("bob");
         ClientConnection ofBob = accept();
 
-        assertThat(seconds.checkNew(ofBob, "bob", 0)).isNull();
-        assertThat(seconds.checkAgain(ofBob, "bob", 0)).isNull();
-        assertThat(seconds.checkAgain(ofAnn.get(0), "ann", 0)).isNotNull();
+        assertThat(rules.checkNew(ofBob, "bob", 0)).isNull();
+        assertThat(rules.checkAgain(ofBob, "bob", 0)).isNull();
+        assertThat(rules.checkAgain(ofAnn.get(0), "ann", 0)).isNotNull();
     }
 }
