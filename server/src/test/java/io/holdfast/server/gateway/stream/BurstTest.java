@@ -58,6 +58,7 @@ class BurstTest {
     private long value;
     private long lock;
     private long dict;
+    private int entriesWithItems;
 
     private record Appended(LogBatch batch, CompletableFuture<Void> applied) {}
 
@@ -143,6 +144,7 @@ class BurstTest {
             }
             assertThat(next).as("a batch was appended").isNotNull();
             log.addAll(next.batch().entry().getItemsList());
+            entriesWithItems += next.batch().entry().getItemsCount() > 0 ? 1 : 0;
             assertThat(leader.apply(next.batch())).isCompleted();
             next.applied().complete(null);
         }
@@ -176,8 +178,12 @@ class BurstTest {
         var large = Requests.binary(new byte[100_000]);
         busy.forEach(client ->
                 client.send(20, number -> Requests.request(Requests.put(number, dict, Requests.integer(1), large))));
+        int before = entriesWithItems;
 
-        assertThat(bystander.call(number -> Requests.add(number, value, 1))).isLessThanOrEqualTo(MOST_ENTRIES);
+        bystander.call(number -> Requests.add(number, value, 1));
+
+        // The first puts may exceed their estimate. The number of empty entries that follow depends on the threads.
+        assertThat(entriesWithItems - before).isLessThanOrEqualTo(MOST_ENTRIES);
         assertThat(leader.gateway.streams().queuedBytes())
                 .as("the burst is not over")
                 .isPositive();
