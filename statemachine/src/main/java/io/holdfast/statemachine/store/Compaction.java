@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -22,7 +21,7 @@ import org.rocksdb.RocksDBException;
  *
  * @param room returns the bytes that may be written; 0 ends the compaction after the current step
  */
-record Compaction(RocksDB db, Path folder, LongSupplier room) {
+record Compaction(RocksDB db, BlobCollection collection, Path folder, LongSupplier room) {
     /** Estimate of the most that one range writes: the newest tables, and those below them. */
     private static final long RANGE_BYTES = 256L << 20;
 
@@ -31,20 +30,12 @@ record Compaction(RocksDB db, Path folder, LongSupplier room) {
 
     /** Returns whether the compaction is complete. Otherwise a later one continues it. */
     boolean run() throws RocksDBException {
-        double usual = db.getOptions().blobGarbageCollectionAgeCutoff();
         try {
-            moveOldestBlobs(0); // a small table can refer to any amount of values
+            collection.moveOldest(0); // a small table can refer to any amount of values
             return compactRanges() && compactBlobs();
         } finally {
-            moveOldestBlobs(usual);
+            collection.adapt();
         }
-    }
-
-    /** Sets the share of the blob files whose values a compaction moves. */
-    private void moveOldestBlobs(double share) throws RocksDBException {
-        db.setOptions(MutableColumnFamilyOptions.builder()
-                .setBlobGarbageCollectionAgeCutoff(share)
-                .build());
     }
 
     /** Compacts the range of each table. RocksDB skips ranges without changes, and drops blob files without values. */
@@ -70,7 +61,7 @@ record Compaction(RocksDB db, Path folder, LongSupplier room) {
 
     /** Moves the values of as many old blob files as half of the room holds. This rewrites all tables. */
     private boolean compactBlobs() throws RocksDBException {
-        if (!hasBlobGarbage()) {
+        if (!collection.hasGarbageAbove(BLOB_GARBAGE)) {
             return true;
         }
         File[] blobs = Objects.requireNonNullElse(
@@ -84,18 +75,13 @@ record Compaction(RocksDB db, Path folder, LongSupplier room) {
             left -= blobs[fitting++].length();
         }
         if (fitting > 0) {
-            moveOldestBlobs(Math.min(1, (fitting + 0.5) / blobs.length)); // RocksDB rounds down
+            collection.moveOldest(Math.min(1, (fitting + 0.5) / blobs.length)); // RocksDB rounds down
             try (CompactRangeOptions all = new CompactRangeOptions()) {
                 all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
                 db.compactRange(db.getDefaultColumnFamily(), null, null, all);
             }
         }
-        return !hasBlobGarbage();
-    }
-
-    private boolean hasBlobGarbage() throws RocksDBException {
-        return db.getLongProperty("rocksdb.live-blob-file-garbage-size")
-                > BLOB_GARBAGE * db.getLongProperty("rocksdb.live-blob-file-size");
+        return !collection.hasGarbageAbove(BLOB_GARBAGE);
     }
 
     private long tableBytes() throws RocksDBException {

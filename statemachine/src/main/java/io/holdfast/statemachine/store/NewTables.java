@@ -18,6 +18,9 @@ final class NewTables {
     /** Number of new tables from which RocksDB merges them into the next level. More would slow down reads. */
     static final int MOST = 8;
 
+    /** Number of new tables from which they evidently wait for a long compaction, so that merges delay none. */
+    private static final int BACKLOG = 2 * MOST;
+
     /** Ratio of a large next level to the new tables below which they are left to RocksDB. */
     private static final int LEAST_RATIO = 3;
 
@@ -34,7 +37,8 @@ final class NewTables {
      * do not count: a long one would otherwise leave enough new tables for the next, and so on for ever.
      */
     static void merge(RocksDB db) throws RocksDBException {
-        if (Integer.parseInt(db.getProperty("rocksdb.num-files-at-level0")) < MOST - 1) {
+        int tables = Integer.parseInt(db.getProperty("rocksdb.num-files-at-level0"));
+        if (tables < MOST - 1) {
             return;
         }
         List<LevelMetaData> levels = db.getColumnFamilyMetaData().levels();
@@ -50,8 +54,9 @@ final class NewTables {
         // Only a merge into the next level frees the blobs of replaced rows.
         long delayed = waiting.stream().mapToLong(SstFileMetaData::size).sum()
                 + db.getLongProperty("rocksdb.live-blob-file-size");
+        boolean mayDelay = delayed <= mostDelayed(next) || tables >= BACKLOG;
         List<String> files = newest(waiting);
-        if (waiting.size() < MOST - 1 || delayed > mostDelayed(next) || files.size() < 2) {
+        if (waiting.size() < MOST - 1 || !mayDelay || files.size() < 2) {
             return;
         }
         try (CompactionOptions options = new CompactionOptions().setCompression(CompressionType.LZ4_COMPRESSION)) {

@@ -42,14 +42,11 @@ final class RocksOptions implements AutoCloseable {
      * up to 1 MiB took a third of the processor time of a node under load.
      */
     private static final long BLOB_BYTES = 16L << 10;
-    /**
-     * Share of garbage in the oldest blob files from which RocksDB moves the remaining values to new files. It limits
-     * the space that removed values take.
-     */
+    /** Share of garbage in the oldest blob files from which a {@link BlobCollection} waits for no further writes. */
     private static final double BLOB_GARBAGE = 0.5;
     /**
-     * Number of new tables from which RocksDB delays writes. A compaction that moves large values can take ten seconds,
-     * in which further ones fill more than RocksDB's 20. Their tables are tiny, because the values are in blob files.
+     * Number of new tables from which RocksDB delays writes. A compaction that moves large values can take many seconds.
+     * {@link NewTables} merges the tiny tables of that time, but not those of the compaction, and only at checkpoints.
      */
     private static final int DELAYING_TABLES = 48;
 
@@ -82,6 +79,7 @@ final class RocksOptions implements AutoCloseable {
                 .setMinBlobSize(BLOB_BYTES)
                 .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setEnableBlobGarbageCollection(true)
+                .setBlobGarbageCollectionAgeCutoff(0) // until BlobCollection finds enough garbage
                 .setBlobGarbageCollectionForceThreshold(BLOB_GARBAGE)
                 .setMaxBackgroundJobs(2)
                 .setMaxOpenFiles(512)

@@ -47,6 +47,7 @@ public final class RocksStore implements Store {
     private final ReadOptions someOptions = new ReadOptions().setValueSizeSoftLimit(SOME_BYTES);
     private final ReadOptions someUncached = new ReadOptions(someOptions).setFillCache(false);
     private final RocksDB db;
+    private final BlobCollection blobs;
     private final Path files;
     /** True if rows may have been removed since the last complete compaction. */
     private volatile boolean hasGarbage = true;
@@ -58,6 +59,7 @@ public final class RocksStore implements Store {
         options = new RocksOptions(memory);
         filters = new TableFilters(memory);
         db = RocksDB.open(options.get(), folder.toString());
+        blobs = new BlobCollection(db);
     }
 
     /** Opens the store in a folder, or creates a new one there. */
@@ -155,6 +157,7 @@ public final class RocksStore implements Store {
     public void checkpoint(Path folder) {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
             filters.adapt(db);
+            blobs.adapt();
             checkpoint.createCheckpoint(folder.toString());
             NewTables.merge(db);
         } catch (RocksDBException e) {
@@ -180,7 +183,7 @@ public final class RocksStore implements Store {
         hasGarbage = false; // must be first: a write may remove more rows meanwhile
         boolean isComplete = false;
         try {
-            isComplete = new Compaction(db, files, room).run();
+            isComplete = new Compaction(db, blobs, files, room).run();
         } catch (RocksDBException e) {
             throw new StoreException("cannot compact the store: " + e.getMessage(), e);
         } finally {

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.CompactionJobInfo;
 import org.rocksdb.FlushOptions;
@@ -16,32 +17,38 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 class WriteStallTest {
-    private static final int TABLES = 40;
-
-    @Test
+    @ParameterizedTest(name = "{0} tables, with a checkpoint after each {1}")
+    @CsvSource({"40, 40", "150, 3"})
     @Timeout(120)
-    void writesOfLargeValues_areNotDelayed_duringALongCompaction(@TempDir Path folder) throws RocksDBException {
+    void writesOfLargeValues_areNotDelayed_duringALongCompaction(int tables, int period, @TempDir Path folder)
+            throws RocksDBException {
         RocksLibrary.load();
         CompletableFuture<Void> mayCompact = new CompletableFuture<>();
         try (AbstractEventListener slow =
                         new AbstractEventListener(AbstractEventListener.EnabledEventCallback.ON_COMPACTION_BEGIN) {
                             @Override
                             public void onCompactionBegin(RocksDB database, CompactionJobInfo job) {
-                                mayCompact.join();
+                                if (job.outputLevel() > 0) {
+                                    mayCompact.join();
+                                }
                             }
                         };
                 RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
                 FlushOptions flush = new FlushOptions().setAllowWriteStall(true);
                 RocksDB database = RocksDB.open(options.get().setListeners(List.of(slow)), folder.toString())) {
             try {
-                for (int i = 0; i < TABLES; i++) {
+                for (int i = 1; i <= tables; i++) {
                     database.put(new byte[] {1}, new byte[32 << 10]);
                     database.flush(flush);
                     assertThat(database.getLongProperty("rocksdb.actual-delayed-write-rate"))
                             .as("delay after table %d", i)
                             .isZero();
+                    if (i % period == 0) {
+                        NewTables.merge(database);
+                    }
                 }
-                assertThat(database.getProperty("rocksdb.num-files-at-level0")).isEqualTo("" + TABLES);
+                assertThat(database.getLongProperty("rocksdb.num-running-compactions"))
+                        .isOne();
             } finally {
                 mayCompact.complete(null);
             }

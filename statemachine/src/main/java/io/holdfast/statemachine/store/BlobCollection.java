@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Decides whether compactions move the live values out of the oldest blob files. RocksDB would do so in each one, even
+ * without garbage, so a few small writes would rewrite a quarter of all large values. It deletes a file without live
+ * values either way. Safe for any thread.
+ */
+final class BlobCollection {
+    /** Share of removed values in all blob files above which compactions move values. */
+    private static final double MOST_GARBAGE = 0.25;
+
+    /** Share of the files whose values one compaction then moves. This is RocksDB's default. */
+    private static final double OLDEST_FILES = 0.25;
+
+    private final RocksDB db;
+
+    /** Current share; NaN after a failure, because RocksDB may have changed it nevertheless. */
+    private double moved;
+
+    /** @param db a database with the {@link RocksOptions}, which move no values */
+    BlobCollection(RocksDB db) {
+        this.db = db;
+    }
+
+    /** Begins or ends the collection, by the garbage that compactions have found so far. */
+    void adapt() throws RocksDBException {
+        moveOldest(hasGarbageAbove(MOST_GARBAGE) ? OLDEST_FILES : 0);
+    }
+
+    /** Sets the share of the files whose values later compactions move. */
+    synchronized void moveOldest(double share) throws RocksDBException {
+        if (share != moved) {
+            moved = Double.NaN;
+            db.setOptions(MutableColumnFamilyOptions.builder()
+                    .setBlobGarbageCollectionAgeCutoff(share)
+                    .build());
+            moved = share;
+        }
+    }
+
+    boolean hasGarbageAbove(double share) throws RocksDBException {
+        return db.getLongProperty("rocksdb.live-blob-file-garbage-size")
+                > share * db.getLongProperty("rocksdb.live-blob-file-size");
+    }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.holdfast.statemachine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BlobCollectionTest {
+    private static final int VALUES_PER_FILE = 10;
+    private static final int VALUES = 2 * NewTables.MOST * VALUES_PER_FILE;
+    private static final int VALUE_BYTES = 20_000;
+
+    @TempDir
+    private Path folder;
+
+    private final Random random = new Random(5);
+    private final MemoryStore model = new MemoryStore();
+    private Store store;
+    private int checkpoints;
+
+    @BeforeEach
+    void fill() throws IOException {
+        store = RocksStore.open(folder.resolve("store"));
+        for (int row = 0; row < VALUES; row++) {
+            byte[] value = new byte[VALUE_BYTES];
+            random.nextBytes(value);
+            write(row, value);
+            if (row % VALUES_PER_FILE == VALUES_PER_FILE - 1) {
+                checkpoint();
+            }
+        }
+        causeCompaction();
+    }
+
+    @AfterEach
+    void compareAndClose() {
+        try (Store closed = store) {
+            assertThat(StateDigest.of(closed)).isEqualTo(StateDigest.of(model));
+        }
+    }
+
+    @Test
+    void littleGarbage_movesNoValues() throws IOException {
+        List<Path> before = files(".blob");
+
+        remove(row -> row % VALUES_PER_FILE < 2);
+        causeCompaction();
+        causeCompaction();
+
+        assertThat(files(".blob")).hasSize(VALUES / VALUES_PER_FILE).isEqualTo(before);
+    }
+
+    @Test
+    void fileWithoutValues_isDeleted() throws IOException {
+        List<Path> before = files(".blob");
+
+        remove(row -> row / VALUES_PER_FILE == 5);
+        causeCompaction();
+
+        await().until(() -> !Files.exists(before.get(5)));
+        assertThat(files(".blob")).hasSize(before.size() - 1).isSubsetOf(before);
+    }
+
+    @Test
+    void muchGarbage_isCollected_evenInTheNewestFiles_andThenValuesStay() throws IOException {
+        remove(row -> row >= VALUES / 2 && row % VALUES_PER_FILE != 0);
+        long liveBytes = (VALUES / 2 + VALUES / 2 / VALUES_PER_FILE) * (long) VALUE_BYTES;
+
+        for (int i = 0; i < 8; i++) {
+            causeCompaction();
+        }
+        List<Path> collected = files(".blob");
+        causeCompaction();
+
+        assertThat(collected.stream().mapToLong(file -> file.toFile().length()).sum())
+                .isBetween(liveBytes, liveBytes * 4 / 3);
+        assertThat(files(".blob")).hasSizeGreaterThanOrEqualTo(4).isEqualTo(collected); // a quarter is a whole file
+    }
+
+    private void remove(IntPredicate rows) {
+        for (int row = 0; row < VALUES; row++) {
+            if (rows.test(row)) {
+                write(row, null);
+            }
+        }
+    }
+
+    /** Adds small tables until RocksDB has merged all earlier tables. */
+    private void causeCompaction() throws IOException {
+        List<Path> earlier = files(".sst");
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> {
+                    checkpoint();
+                    return earlier.stream().noneMatch(Files::exists);
+                });
+    }
+
+    private void write(int row, byte @Nullable [] value) {
+        List<Store.Change> change =
+                List.of(new Store.Change(Key.of((byte) 1, row).bytes(), value));
+        store.write(change);
+        model.write(change);
+    }
+
+    /** Writes a table that overlaps all others, as the position of an entry does. RocksDB would otherwise keep them. */
+    private void checkpoint() {
+        List<Store.Change> bounds =
+                List.of(new Store.Change(new byte[] {0}, new byte[1]), new Store.Change(new byte[] {2}, new byte[1]));
+        store.write(bounds);
+        model.write(bounds);
+        store.checkpoint(folder.resolve("checkpoint-" + checkpoints++));
+    }
+
+    private List<Path> files(String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve("store"))) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
+        }
+    }
+}
