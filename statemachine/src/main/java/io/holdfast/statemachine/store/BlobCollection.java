@@ -7,8 +7,8 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Decides whether compactions move the live values out of the oldest blob files. RocksDB would do so in each one, even
- * without garbage, so a few small writes would rewrite a quarter of all large values. It deletes a file without live
- * values either way. Safe for any thread.
+ * without garbage, so a few small writes would rewrite a quarter of all large values. RocksDB deletes a file without
+ * live values either way. Safe for any thread.
  */
 final class BlobCollection {
     /** Share of removed values in all blob files above which compactions move values. */
@@ -22,18 +22,32 @@ final class BlobCollection {
     /** Current share; NaN after a failure, because RocksDB may have changed it nevertheless. */
     private double moved;
 
+    private boolean isOverridden;
+
     /** @param db a database with the {@link RocksOptions}, which move no values */
     BlobCollection(RocksDB db) {
         this.db = db;
     }
 
     /** Begins or ends the collection, by the garbage that compactions have found so far. */
-    void adapt() throws RocksDBException {
-        moveOldest(hasGarbageAbove(MOST_GARBAGE) ? OLDEST_FILES : 0);
+    synchronized void adapt() throws RocksDBException {
+        if (!isOverridden) {
+            moveOldest(hasGarbageAbove(MOST_GARBAGE) ? OLDEST_FILES : 0);
+        }
     }
 
-    /** Sets the share of the files whose values later compactions move. */
-    synchronized void moveOldest(double share) throws RocksDBException {
+    /** Sets the share of the files whose values compactions move, until {@link #resume}. */
+    synchronized void override(double share) throws RocksDBException {
+        isOverridden = true;
+        moveOldest(share);
+    }
+
+    synchronized void resume() throws RocksDBException {
+        isOverridden = false;
+        adapt();
+    }
+
+    private void moveOldest(double share) throws RocksDBException {
         if (share != moved) {
             moved = Double.NaN;
             db.setOptions(MutableColumnFamilyOptions.builder()

@@ -31,10 +31,10 @@ record Compaction(RocksDB db, BlobCollection collection, Path folder, LongSuppli
     /** Returns whether the compaction is complete. Otherwise a later one continues it. */
     boolean run() throws RocksDBException {
         try {
-            collection.moveOldest(0); // a small table can refer to any amount of values
+            collection.override(0); // a small table can refer to any amount of values
             return compactRanges() && compactBlobs();
         } finally {
-            collection.adapt();
+            collection.resume();
         }
     }
 
@@ -75,7 +75,7 @@ record Compaction(RocksDB db, BlobCollection collection, Path folder, LongSuppli
             left -= blobs[fitting++].length();
         }
         if (fitting > 0) {
-            collection.moveOldest(Math.min(1, (fitting + 0.5) / blobs.length)); // RocksDB rounds down
+            collection.override(Math.min(1, (fitting + 0.5) / blobs.length)); // RocksDB rounds down
             try (CompactRangeOptions all = new CompactRangeOptions()) {
                 all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
                 db.compactRange(db.getDefaultColumnFamily(), null, null, all);

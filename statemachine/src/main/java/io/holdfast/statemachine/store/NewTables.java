@@ -18,7 +18,7 @@ final class NewTables {
     /** Number of new tables from which RocksDB merges them into the next level. More would slow down reads. */
     static final int MOST = 8;
 
-    /** Number of new tables from which they evidently wait for a long compaction, so that merges delay none. */
+    /** Number of new tables from which they evidently wait for a long compaction. */
     private static final int BACKLOG = 2 * MOST;
 
     /** Ratio of a large next level to the new tables below which they are left to RocksDB. */
@@ -54,9 +54,13 @@ final class NewTables {
         // Only a merge into the next level frees the blobs of replaced rows.
         long delayed = waiting.stream().mapToLong(SstFileMetaData::size).sum()
                 + db.getLongProperty("rocksdb.live-blob-file-size");
-        boolean mayDelay = delayed <= mostDelayed(next) || tables >= BACKLOG;
-        List<String> files = newest(waiting);
-        if (waiting.size() < MOST - 1 || !mayDelay || files.size() < 2) {
+        boolean mayDelay = delayed <= mostDelayed(next);
+        if (waiting.size() < MOST - 1 || (!mayDelay && tables < BACKLOG)) {
+            return;
+        }
+        // If the next compaction is due, enough tables must remain to cause it.
+        List<String> files = newest(mayDelay ? waiting : waiting.subList(0, waiting.size() - (MOST - 1)));
+        if (files.size() < 2) {
             return;
         }
         try (CompactionOptions options = new CompactionOptions().setCompression(CompressionType.LZ4_COMPRESSION)) {

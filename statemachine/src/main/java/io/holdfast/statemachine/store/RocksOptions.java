@@ -42,11 +42,11 @@ final class RocksOptions implements AutoCloseable {
      * up to 1 MiB took a third of the processor time of a node under load.
      */
     private static final long BLOB_BYTES = 16L << 10;
-    /** Share of garbage in the oldest blob files from which a {@link BlobCollection} waits for no further writes. */
+    /** Share of garbage in the oldest blob files from which RocksDB starts a compaction, while it collects them. */
     private static final double BLOB_GARBAGE = 0.5;
     /**
-     * Number of new tables from which RocksDB delays writes. A compaction that moves large values can take many seconds.
-     * {@link NewTables} merges the tiny tables of that time, but not those of the compaction, and only at checkpoints.
+     * Number of new tables from which RocksDB delays writes. The inputs of a long compaction count too, and {@link
+     * NewTables} merges later tables only at checkpoints. With large values, these tables are tiny.
      */
     private static final int DELAYING_TABLES = 48;
 

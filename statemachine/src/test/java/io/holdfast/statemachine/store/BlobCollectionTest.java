@@ -68,9 +68,8 @@ class BlobCollectionTest {
         List<Path> before = files(".blob");
 
         remove(row -> row / VALUES_PER_FILE == 5);
-        causeCompaction();
+        checkpointUntilDeleted(List.of(before.get(5)));
 
-        await().until(() -> !Files.exists(before.get(5)));
         assertThat(files(".blob")).hasSize(before.size() - 1).isSubsetOf(before);
     }
 
@@ -100,8 +99,12 @@ class BlobCollectionTest {
 
     /** Adds small tables until RocksDB has merged all earlier tables. */
     private void causeCompaction() throws IOException {
-        List<Path> earlier = files(".sst");
-        await().pollInSameThread()
+        checkpointUntilDeleted(files(".sst"));
+    }
+
+    private void checkpointUntilDeleted(List<Path> earlier) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> {

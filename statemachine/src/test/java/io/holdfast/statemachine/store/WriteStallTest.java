@@ -2,8 +2,10 @@
 package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +54,10 @@ class WriteStallTest {
             } finally {
                 mayCompact.complete(null);
             }
+            await("the compaction of the tables that have waited")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            database.getProperty("rocksdb.num-files-at-level0").equals("0"));
         }
     }
 }
