@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class BlobCollectionTest {
     private static final int VALUES_PER_FILE = 10;
@@ -87,6 +89,26 @@ class BlobCollectionTest {
         assertThat(collected.stream().mapToLong(file -> file.toFile().length()).sum())
                 .isBetween(liveBytes, liveBytes * 4 / 3);
         assertThat(files(".blob")).hasSizeGreaterThanOrEqualTo(4).isEqualTo(collected); // a quarter is a whole file
+    }
+
+    @Test
+    void overriddenShare_outlastsACheckpoint_untilItIsResumed() throws RocksDBException {
+        try (RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
+                RocksDB db = RocksDB.open(options.get(), folder.resolve("other").toString())) {
+            BlobCollection collection = new BlobCollection(db);
+            assertThat(movedShare(db)).isZero();
+
+            collection.override(1);
+            collection.adapt();
+            assertThat(movedShare(db)).isOne();
+
+            collection.resume();
+            assertThat(movedShare(db)).isZero();
+        }
+    }
+
+    private static double movedShare(RocksDB db) throws RocksDBException {
+        return db.getOptions(db.getDefaultColumnFamily()).blobGarbageCollectionAgeCutoff();
     }
 
     private void remove(IntPredicate rows) {
