@@ -77,6 +77,7 @@ class BlobCollectionTest {
 
     @Test
     void muchGarbage_isCollected_evenInTheNewestFiles_andThenValuesStay() throws IOException {
+        store.compact(() -> 0); // a compaction for a full disk must not leave the collection off
         remove(row -> row >= VALUES / 2 && row % VALUES_PER_FILE != 0);
         long liveBytes = (VALUES / 2 + VALUES / 2 / VALUES_PER_FILE) * (long) VALUE_BYTES;
 
