@@ -19,7 +19,7 @@ final class BlobCollection {
 
     private final RocksDB db;
 
-    /** Current share; NaN after a failure, because RocksDB may have changed it nevertheless. */
+    /** Share that RocksDB uses. It is NaN after a failed change, which RocksDB may still have applied. */
     private double moved;
 
     private boolean isOverridden;
@@ -29,7 +29,7 @@ final class BlobCollection {
         this.db = db;
     }
 
-    /** Begins or ends the collection, by the garbage that compactions have found so far. */
+    /** Turns the collection on or off. It counts only the garbage that compactions have found so far. */
     synchronized void adapt() throws RocksDBException {
         if (!isOverridden) {
             moveOldest(hasGarbageAbove(MOST_GARBAGE) ? OLDEST_FILES : 0);

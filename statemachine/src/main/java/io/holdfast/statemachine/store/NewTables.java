@@ -18,7 +18,7 @@ final class NewTables {
     /** Number of new tables from which RocksDB merges them into the next level. More would slow down reads. */
     static final int MOST = 8;
 
-    /** Number of new tables from which they evidently wait for a long compaction. */
+    /** Number of new tables that indicates a long compaction. RocksDB would otherwise have merged them. */
     private static final int BACKLOG = 2 * MOST;
 
     /** Ratio of a large next level to the new tables below which they are left to RocksDB. */
