@@ -63,7 +63,7 @@ public final class BackupCommand extends ClusterSubcommand {
             report.leader()
                     .ifPresentOrElse(
                             leader -> request.setMinIndex(leader.getCommittedIndex()),
-                            () -> warn("no node leads, so the backup may lack acknowledged changes"));
+                            () -> warn("no leader responds, so the backup may lack acknowledged changes"));
             BackupFile.Summary summary = cluster.member(node.isEmpty() ? source(report) : node)
                     .call(BACKUP_PATIENCE, admin -> save(admin.backup(request.build()), target));
             if (StandardStreams.areNamedBy(target)) {

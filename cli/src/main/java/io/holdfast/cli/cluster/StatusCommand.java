@@ -17,9 +17,8 @@ import picocli.CommandLine.Command;
 /** Shows the status of all nodes. */
 @Command(
         name = "status",
-        description =
-                "Shows the members, the leader, the state of each node, and problems. Ends with 1 if no node leads,"
-                        + " or if the disk of a node makes no progress.")
+        description = "Shows the members, the leader, the state of each node, and problems. Ends with 1 if no leader"
+                + " responds, or if the disk of a node makes no progress.")
 public final class StatusCommand extends ClusterSubcommand {
     @Override
     public Integer call() {

@@ -214,7 +214,7 @@ public final class ClusterConnection implements AutoCloseable {
     /**
      * Returns the node that leads and serves. Waits if there is none, because an election may be running.
      *
-     * @throws CommandFailedException if no node leads in time; the message has the state of each node
+     * @throws CommandFailedException if no leader responds in time; the message has the state of each node
      */
     public MemberConnection leader(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
@@ -245,12 +245,32 @@ public final class ClusterConnection implements AutoCloseable {
         return true;
     }
 
-    /** Returns why there is no leader, and what to do. */
+    /** Returns why no leader has responded, and what to do. */
     public static String noLeader(List<MemberView> views) {
-        return views.stream().allMatch(view -> view.status().isEmpty())
-                ? "no node responds. Start the cluster with 'holdfast up', or select another one with --endpoints or --config. "
-                        + problems(views)
-                : "no node leads. Start a majority of the members. " + problems(views);
+        if (views.stream().allMatch(view -> view.status().isEmpty())) {
+            return "no node responds. Start the cluster with 'holdfast up', or select another one with --endpoints or"
+                    + " --config. " + problems(views);
+        }
+        return unreachedLeader(views)
+                        .map(leader -> "the leader " + leader + " does not respond to this command, but has followers."
+                                + " If that lasts, check its log for a limit of connections, and the way to its"
+                                + " client port. ")
+                        .orElse("no node leads. Start a majority of the members. ")
+                + problems(views);
+    }
+
+    /** Returns the leader that a ready node of the latest term follows, if it has not reported its own status. */
+    private static Optional<String> unreachedLeader(List<MemberView> views) {
+        return views.stream()
+                .filter(view -> view.status().isPresent())
+                .max(Comparator.comparingLong(ClusterConnection::term).thenComparing(MemberView::ready))
+                .filter(MemberView::ready)
+                .flatMap(MemberView::status)
+                .map(NodeStatus::getLeader)
+                .filter(leader -> !leader.isEmpty()
+                        && views.stream()
+                                .noneMatch(view -> view.name().equals(leader)
+                                        && view.status().isPresent()));
     }
 
     /** Returns the problems of all nodes that are not ready, in one line. */
