@@ -100,11 +100,14 @@ class LauncherTest {
                 .startsWith("holdfast ");
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"bin/holdfast, node, io.holdfast.cli.Main, 1", "bench/run, keys, io.holdfast.bench.Main, 2"})
     @EnabledOnOs(OS.LINUX)
     @Timeout(60)
-    void nodesThatStartTogether_buildACheckoutOnce() throws Exception {
+    void secondLauncher_waitsForTheBuildOfANode(String script, String command, String main, int builds)
+            throws Exception {
         FileTrees.delete(home.resolve("lib"));
+        write("bench/run", Files.readString(Path.of("../bench/run")));
         Files.copy(home.resolve("jdk/bin/java"), home.resolve("jdk/bin/javac"));
         Path maven = write("tools/mvn", """
                 #!/bin/sh
@@ -121,15 +124,15 @@ class LauncherTest {
         Process second;
         try {
             assertThat(first.inputReader().readLine()).startsWith("Building Holdfast");
-            second = node.start();
+            second = node.command("bash", home + "/" + script, command).start();
             assertThat(second.inputReader().readLine()).startsWith("Waiting for another build");
         } finally {
             write("may-end", "");
         }
 
         assertThat(first.inputReader().lines()).contains("io.holdfast.cli.Main");
-        assertThat(second.inputReader().lines()).contains("io.holdfast.cli.Main");
-        assertThat(home.resolve("builds")).hasContent("build");
+        assertThat(second.inputReader().lines()).contains(main);
+        assertThat(Files.readAllLines(home.resolve("builds"))).hasSize(builds);
     }
 
     @Test
