@@ -58,7 +58,7 @@ public final class DiskGuard {
     }
 
     /** Returns the bytes that may be written before this node stops. */
-    long roomBytes() {
+    public long roomBytes() {
         return Math.max(0, freeBytes() - config.critical());
     }
 

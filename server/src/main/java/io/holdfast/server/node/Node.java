@@ -256,6 +256,7 @@ public final class Node implements AutoCloseable {
                         folder.peerId(),
                         PeerIds.initialPeers(config, members),
                         folder.path()),
+                disk::roomBytes,
                 new RaftObservers(fatalErrors, gateway.leadership(), watches, applying));
         synchronized (this) {
             if (closed || isolated) {

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -77,8 +78,13 @@ public final class RaftNode implements AutoCloseable {
         this.snapshots = new SnapshotWriter(division, group, state, progress);
     }
 
-    /** Starts Raft on this node. Its log must have passed {@link LogCheck}. */
-    public static RaftNode start(NodeConfig config, Optional<PortTls> tls, Member member, RaftObservers observers)
+    /**
+     * Starts Raft on this node. Its log must have passed {@link LogCheck}.
+     *
+     * @param room returns the bytes that may still be written to the data folder
+     */
+    public static RaftNode start(
+            NodeConfig config, Optional<PortTls> tls, Member member, LongSupplier room, RaftObservers observers)
             throws IOException {
         Path folder = member.folder();
         ApplyMetrics metrics = observers.metrics();
@@ -91,7 +97,9 @@ public final class RaftNode implements AutoCloseable {
                 folder.resolve("store"),
                 store -> new BufferedStore(
                         new FilteredStore(
-                                RocksStore.open(store, memory), metrics.waits().of(DiskWaits.Part.STORE), filter),
+                                RocksStore.open(store, memory, room),
+                                metrics.waits().of(DiskWaits.Part.STORE),
+                                filter),
                         memory,
                         encoded),
                 config.limits().counts().stateHashes());

@@ -66,6 +66,7 @@ final class RecordingNode implements AutoCloseable {
                                 config.self().raft().toString(),
                                 config.self().client().toString())),
                         data.path()),
+                () -> Long.MAX_VALUE,
                 new RaftObservers(
                         (reason, cause) -> log.obtrudeException(new AssertionError(reason, cause)),
                         new Listener(),

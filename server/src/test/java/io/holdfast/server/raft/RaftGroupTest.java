@@ -68,6 +68,7 @@ class RaftGroupTest {
                             Optional.empty(),
                             new RaftNode.Member(
                                     group, peer.getId(), peers, Files.createDirectories(folder.resolve(name))),
+                            () -> Long.MAX_VALUE,
                             new RaftObservers(
                                     (reason, cause) -> fatalErrors.add(reason),
                                     listener(name),

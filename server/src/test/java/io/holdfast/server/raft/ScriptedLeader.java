@@ -67,6 +67,7 @@ final class ScriptedLeader implements AutoCloseable {
                 configs.node("n2"),
                 Optional.empty(),
                 new RaftNode.Member(GROUP, peers.get(1).getId(), peers, data),
+                () -> Long.MAX_VALUE,
                 new RaftObservers(
                         (reason, cause) -> fatalErrors.add(reason),
                         new LeadershipListener() {

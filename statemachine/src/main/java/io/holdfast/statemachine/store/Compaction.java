@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
-import java.io.File;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
@@ -21,7 +17,7 @@ import org.rocksdb.RocksDBException;
  *
  * @param room returns the bytes that may be written; 0 ends the compaction after the current step
  */
-record Compaction(RocksDB db, BlobCollection collection, Path folder, LongSupplier room) {
+record Compaction(RocksDB db, BlobCollection collection, LongSupplier room) {
     /** Estimate of the most that one range writes: the newest tables, and those below them. */
     private static final long RANGE_BYTES = 256L << 20;
 
@@ -64,18 +60,9 @@ record Compaction(RocksDB db, BlobCollection collection, Path folder, LongSuppli
         if (!collection.hasGarbageAbove(BLOB_GARBAGE)) {
             return true;
         }
-        File[] blobs = Objects.requireNonNullElse(
-                folder.toFile().listFiles((parent, name) -> name.endsWith(".blob")), new File[0]);
-        Arrays.sort(
-                blobs,
-                Comparator.comparing((File blob) -> blob.getName().length()).thenComparing(File::getName));
-        long left = room.getAsLong() / 2 - tableBytes();
-        int fitting = 0;
-        while (fitting < blobs.length && blobs[fitting].length() <= left) {
-            left -= blobs[fitting++].length();
-        }
-        if (fitting > 0) {
-            collection.override(Math.min(1, (fitting + 0.5) / blobs.length)); // RocksDB rounds down
+        double share = collection.oldestWithin(room.getAsLong() / 2 - tableBytes());
+        if (share > 0) {
+            collection.override(share);
             try (CompactRangeOptions all = new CompactRangeOptions()) {
                 all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
                 db.compactRange(db.getDefaultColumnFamily(), null, null, all);

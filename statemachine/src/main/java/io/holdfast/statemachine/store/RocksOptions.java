@@ -42,8 +42,6 @@ final class RocksOptions implements AutoCloseable {
      * up to 1 MiB took a third of the processor time of a node under load.
      */
     private static final long BLOB_BYTES = 16L << 10;
-    /** Share of garbage in the oldest blob files from which RocksDB starts a compaction, while it collects them. */
-    private static final double BLOB_GARBAGE = 0.5;
     /**
      * Number of new tables from which RocksDB delays writes. The inputs of a long compaction count too, and {@link
      * NewTables} merges later tables only at checkpoints. With large values, these tables are tiny.
@@ -80,7 +78,6 @@ final class RocksOptions implements AutoCloseable {
                 .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setEnableBlobGarbageCollection(true)
                 .setBlobGarbageCollectionAgeCutoff(0) // until BlobCollection finds enough garbage
-                .setBlobGarbageCollectionForceThreshold(BLOB_GARBAGE)
                 .setMaxBackgroundJobs(2)
                 .setMaxOpenFiles(512)
                 .setKeepLogFileNum(2)

@@ -48,18 +48,16 @@ public final class RocksStore implements Store {
     private final ReadOptions someUncached = new ReadOptions(someOptions).setFillCache(false);
     private final RocksDB db;
     private final BlobCollection blobs;
-    private final Path files;
     /** True if rows may have been removed since the last complete compaction. */
     private volatile boolean hasGarbage = true;
 
     private long someReads;
 
-    private RocksStore(Path folder, StoreMemory memory) throws RocksDBException {
-        files = folder;
+    private RocksStore(Path folder, StoreMemory memory, LongSupplier room) throws RocksDBException {
         options = new RocksOptions(memory);
         filters = new TableFilters(memory);
         db = RocksDB.open(options.get(), folder.toString());
-        blobs = new BlobCollection(db);
+        blobs = new BlobCollection(db, folder, room);
     }
 
     /** Opens the store in a folder, or creates a new one there. */
@@ -69,9 +67,18 @@ public final class RocksStore implements Store {
 
     /** Opens or creates a store with other sizes than the default ones. */
     public static RocksStore open(Path folder, StoreMemory memory) {
+        return open(folder, memory, () -> Long.MAX_VALUE);
+    }
+
+    /**
+     * Opens or creates a store that moves large values in the background only as far as the disk has room.
+     *
+     * @param room returns the bytes that may still be written to the disk; checkpoints and compactions call it
+     */
+    public static RocksStore open(Path folder, StoreMemory memory, LongSupplier room) {
         try {
             Files.createDirectories(folder);
-            return new RocksStore(folder, memory);
+            return new RocksStore(folder, memory, room);
         } catch (IOException | RocksDBException e) {
             throw new StoreException("cannot open the store in " + folder + ": " + e.getMessage(), e);
         }
@@ -183,7 +190,7 @@ public final class RocksStore implements Store {
         hasGarbage = false; // must be first: a write may remove more rows meanwhile
         boolean isComplete = false;
         try {
-            isComplete = new Compaction(db, blobs, files, room).run();
+            isComplete = new Compaction(db, blobs, room).run();
         } catch (RocksDBException e) {
             throw new StoreException("cannot compact the store: " + e.getMessage(), e);
         } finally {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -24,6 +25,7 @@ class BlobCollectionTest {
     private static final int VALUES_PER_FILE = 10;
     private static final int VALUES = 2 * NewTables.MOST * VALUES_PER_FILE;
     private static final int VALUE_BYTES = 20_000;
+    private static final long FILE_BYTES = (long) VALUES_PER_FILE * VALUE_BYTES;
 
     @TempDir
     private Path folder;
@@ -32,10 +34,11 @@ class BlobCollectionTest {
     private final MemoryStore model = new MemoryStore();
     private Store store;
     private int checkpoints;
+    private long room = Long.MAX_VALUE;
 
     @BeforeEach
     void fill() throws IOException {
-        store = RocksStore.open(folder.resolve("store"));
+        store = RocksStore.open(folder.resolve("store"), StoreMemory.DEFAULT, () -> room);
         for (int row = 0; row < VALUES; row++) {
             byte[] value = new byte[VALUE_BYTES];
             random.nextBytes(value);
@@ -93,10 +96,46 @@ class BlobCollectionTest {
     }
 
     @Test
+    void withoutRoomForAFile_noValueMoves_untilThereIsRoom() throws IOException {
+        List<Path> before = files(".blob");
+        room = FILE_BYTES;
+
+        remove(row -> row % VALUES_PER_FILE != 0);
+        causeCompaction();
+        store.compact(() -> 0);
+        causeCompaction();
+        causeCompaction();
+        assertThat(files(".blob")).isEqualTo(before);
+
+        room = Long.MAX_VALUE;
+        checkpointUntilDeleted(before.subList(0, before.size() / 2));
+    }
+
+    @Test
+    void withLittleRoom_aCompactionMovesTheFilesThatFit_andStartsNoFurtherOne() throws IOException, RocksDBException {
+        remove(row -> row % VALUES_PER_FILE < 6);
+        Path copy = folder.resolve("copy");
+        store.checkpoint(copy);
+        List<Path> before = files(copy, ".blob");
+
+        try (RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
+                RocksDB db = RocksDB.open(options.get(), copy.toString());
+                CompactRangeOptions all = new CompactRangeOptions()) {
+            db.compactRange(); // finds the garbage
+            new BlobCollection(db, copy, () -> 5 * FILE_BYTES).adapt(); // half of the room holds two files
+            all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+            db.compactRange(db.getDefaultColumnFamily(), null, null, all);
+            assertThat(db.getLongProperty("rocksdb.compaction-pending")).isZero();
+        }
+
+        assertThat(before).filteredOn(Files::notExists).isEqualTo(before.subList(0, 2));
+    }
+
+    @Test
     void overriddenShare_outlastsACheckpoint_untilItIsResumed() throws RocksDBException {
         try (RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
                 RocksDB db = RocksDB.open(options.get(), folder.resolve("other").toString())) {
-            BlobCollection collection = new BlobCollection(db);
+            BlobCollection collection = new BlobCollection(db, folder.resolve("other"), () -> room);
             assertThat(movedShare(db)).isZero();
 
             collection.override(1);
@@ -153,7 +192,11 @@ class BlobCollectionTest {
     }
 
     private List<Path> files(String suffix) throws IOException {
-        try (Stream<Path> files = Files.list(folder.resolve("store"))) {
+        return files(folder.resolve("store"), suffix);
+    }
+
+    private static List<Path> files(Path database, String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(database)) {
             return files.filter(file -> file.toString().endsWith(suffix))
                     .sorted()
                     .toList();
