@@ -24,6 +24,7 @@ public final class DiskGuard {
     private volatile @Nullable FileStore volume;
     private volatile boolean low;
     private volatile boolean veryLow;
+    private volatile boolean compactionsPaused;
 
     public DiskGuard(NodeConfig.Disk config, Path folder, FatalErrorHandler fatalErrors) {
         this.config = config;
@@ -34,7 +35,7 @@ public final class DiskGuard {
 
     /** Returns whether commands that make the state grow must be refused. */
     public boolean isLow() {
-        return low;
+        return low || compactionsPaused;
     }
 
     /** Returns whether the disk is low, and has less than twice the space at which this node stops. */
@@ -60,6 +61,11 @@ public final class DiskGuard {
     /** Returns the bytes that may be written before this node stops. */
     public long roomBytes() {
         return Math.max(0, freeBytes() - config.critical());
+    }
+
+    /** Counts the disk as low during a pause. Further writes would enlarge the compaction that has lacked room. */
+    void setCompactionsPaused(boolean isPaused) {
+        compactionsPaused = isPaused;
     }
 
     void check() {

@@ -32,6 +32,7 @@ public final class Housekeeper implements AutoCloseable {
     private final Ticker probes;
     private final StallWatch stallWatch;
     private final Ticker stalls;
+    private final Ticker compactions;
     private final ScheduledExecutorService disks;
 
     public Housekeeper(
@@ -47,6 +48,8 @@ public final class Housekeeper implements AutoCloseable {
         this.raft = raft;
         this.gateway = gateway;
         this.leaderDuties = new LeaderDuties(gateway);
+        CompactionGuard guard = new CompactionGuard(disk::roomBytes, this::allowCompactions, System::nanoTime);
+        this.compactions = new Ticker("compactions-" + config.self().name(), guard::tick);
         this.snapshots =
                 new SnapshotSchedule(config.snapshots(), new RaftState(raft.snapshots(), disk), System::nanoTime);
         this.disk = disk;
@@ -64,6 +67,7 @@ public final class Housekeeper implements AutoCloseable {
         ticks.start();
         probes.start();
         stalls.start();
+        compactions.start();
         ScheduledFuture<?> unused = slowTicks.scheduleWithFixedDelay(
                 safely(this::slowTick), SLOW_TICK_MILLIS, SLOW_TICK_MILLIS, TimeUnit.MILLISECONDS);
 
@@ -111,6 +115,11 @@ public final class Housekeeper implements AutoCloseable {
         gateway.streams().closeUnusedCursors();
     }
 
+    private void allowCompactions(boolean isAllowed) {
+        disk.setCompactionsPaused(!isAllowed);
+        raft.state().allowCompactions(isAllowed);
+    }
+
     private void watchOthers() {
         stallWatch.logChange();
         if (gateway.leaderTerm() == null) {
@@ -138,6 +147,7 @@ public final class Housekeeper implements AutoCloseable {
         slowTicks.shutdownNow();
         probes.close();
         stalls.close();
+        compactions.close();
         disks.shutdownNow();
     }
 }

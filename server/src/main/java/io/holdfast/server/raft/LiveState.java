@@ -138,6 +138,20 @@ public final class LiveState {
         }
     }
 
+    /** Calls {@link Store#allowCompactions}, unless the store is being replaced. A new store allows them. */
+    public void allowCompactions(boolean isAllowed) {
+        if (storeLock.readLock().tryLock()) { // overtakes a thread that waits for the end of a compaction
+            try {
+                Live now = live;
+                if (now != null) {
+                    now.store().allowCompactions(isAllowed);
+                }
+            } finally {
+                storeLock.readLock().unlock();
+            }
+        }
+    }
+
     /** Reads the state while it stays open. Returns empty if it is closed or broken. */
     private <T> Optional<T> read(Function<Live, T> reader) {
         storeLock.readLock().lock();

@@ -88,6 +88,11 @@ class WatchedStore implements Store {
     }
 
     @Override
+    public void allowCompactions(boolean isAllowed) {
+        store.allowCompactions(isAllowed);
+    }
+
+    @Override
     public StoreStatistics statistics() {
         return store.statistics();
     }

@@ -43,6 +43,19 @@ class MemberDisksTest {
     }
 
     @Test
+    void pauseOfCompactions_makesADiskLow_butAllowsOverwrites() {
+        DiskGuard own = new DiskGuard(new NodeConfig.Disk(0, 0), folder, (why, cause) -> {});
+        MemberDisks disks = new MemberDisks("n1", own, () -> answers, () -> now);
+
+        own.setCompactionsPaused(true);
+        own.check();
+        assertThat(disks.lowDisk()).contains(new LowDisk("n1", false));
+
+        own.setCompactionsPaused(false);
+        assertThat(disks.lowDisk()).isEmpty();
+    }
+
+    @Test
     void veryLowDisk_comesBeforeLowOnes() {
         MemberDisks disks = disks(true);
         answers(

@@ -304,6 +304,11 @@ public final class BufferedStore implements Store {
     }
 
     @Override
+    public void allowCompactions(boolean isAllowed) {
+        store.allowCompactions(isAllowed);
+    }
+
+    @Override
     public StoreStatistics statistics() {
         return store.statistics();
     }

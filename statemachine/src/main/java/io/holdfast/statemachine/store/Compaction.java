@@ -8,8 +8,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /**
  * Drops removed rows from the files of a store on a disk that is nearly full. Checkpoints keep the files that it
@@ -24,11 +26,33 @@ record Compaction(RocksDB db, BlobCollection collection, LongSupplier room) {
     /** Share of removed values in the blob files from which the other values are moved to new files. */
     private static final double BLOB_GARBAGE = 0.1;
 
+    /** Implements {@link Store#allowCompactions}. Without automatic compactions, RocksDB delays no write for them. */
+    static void allow(RocksDB db, boolean isAllowed) throws RocksDBException {
+        MutableColumnFamilyOptions automatic = MutableColumnFamilyOptions.builder()
+                .setDisableAutoCompactions(!isAllowed)
+                .build();
+        if (isAllowed) {
+            db.setOptions(automatic);
+            return;
+        }
+        db.abortAllCompactions(); // first, because a change of the options waits for the disk
+        try {
+            db.setOptions(automatic);
+        } finally {
+            db.resumeAllCompactions();
+        }
+    }
+
     /** Returns whether the compaction is complete. Otherwise a later one continues it. */
     boolean run() throws RocksDBException {
         try {
             collection.override(0); // a small table can refer to any amount of values
             return compactRanges() && compactBlobs();
+        } catch (RocksDBException e) {
+            if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
+                return false; // aborted
+            }
+            throw e;
         } finally {
             collection.resume();
         }

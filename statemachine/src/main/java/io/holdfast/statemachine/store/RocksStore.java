@@ -201,6 +201,15 @@ public final class RocksStore implements Store {
     }
 
     @Override
+    public void allowCompactions(boolean isAllowed) {
+        try {
+            Compaction.allow(db, isAllowed);
+        } catch (RocksDBException e) {
+            throw new StoreException("cannot stop or start the compactions of the store: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
     public StoreStatistics statistics() {
         try {
             Map<String, String> stalls = db.getMapProperty("rocksdb.cf-write-stall-stats");

@@ -135,6 +135,12 @@ public interface Store extends StoreReader {
      */
     default void compact(LongSupplier room) {}
 
+    /**
+     * Starts or stops the automatic compactions. To stop also aborts all running ones, including that of {@link
+     * #compact}, and blocks until their incomplete files are deleted. Any thread may call this.
+     */
+    default void allowCompactions(boolean isAllowed) {}
+
     /** Returns the sizes and stalls of this store, for metrics. Any thread may call this. */
     default StoreStatistics statistics() {
         return StoreStatistics.NONE;

@@ -2,18 +2,32 @@
 package io.holdfast.statemachine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteOptions;
 
 class CompactionTest {
     private static final long SEED = 20261226;
     private static final int BYTES = 2 << 20;
+    private static final long FAST = 10L << 30;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path folder;
@@ -58,5 +72,72 @@ class CompactionTest {
             assertThat(store.statistics().fileBytes()).isLessThan(full / 3);
             assertThat(StateDigest.of(store)).isEqualTo(rows);
         }
+    }
+
+    @Test
+    void withoutAutomaticCompactions_writesAndRequestedOnesContinue() {
+        try (Store store = new BufferedStore(RocksStore.open(folder.resolve("store")))) {
+            store.allowCompactions(false);
+            long full = fillAndRemove(store, 2 << 10);
+
+            store.compact(() -> Long.MAX_VALUE);
+
+            assertThat(store.statistics().fileBytes()).isLessThan(full / 3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void abort_deletesTheIncompleteFiles_andALaterCompactionCompletes(boolean isAutomatic) throws Exception {
+        RocksLibrary.load();
+        try (RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
+                RateLimiter limiter = new RateLimiter(FAST);
+                RocksDB db = RocksDB.open(options.get().setRateLimiter(limiter), folder.toString())) {
+            Compaction.allow(db, false);
+            writeOverlappingTables(db);
+            List<String> before = tables();
+            assertThat(before).hasSize(NewTables.MOST);
+            Compaction requested = new Compaction(db, new BlobCollection(db, folder, () -> 0), () -> Long.MAX_VALUE);
+
+            limiter.setBytesPerSecond(BYTES); // the compaction needs 16 s
+            FutureTask<Boolean> task = new FutureTask<>(requested::run);
+            if (isAutomatic) {
+                Compaction.allow(db, true);
+            } else {
+                new Thread(task).start();
+            }
+            await().atMost(PATIENCE).until(() -> tables().size() > before.size());
+            Compaction.allow(db, false);
+
+            assertThat(tables()).isEqualTo(before);
+            if (!isAutomatic) {
+                assertThat(task.get()).as("complete").isFalse();
+            }
+            limiter.setBytesPerSecond(FAST);
+            Compaction.allow(db, true);
+            await().atMost(PATIENCE).until(() -> Collections.disjoint(tables(), before));
+        }
+    }
+
+    private static void writeOverlappingTables(RocksDB db) throws RocksDBException {
+        Random random = new Random(SEED);
+        byte[] value = new byte[1 << 10];
+        try (FlushOptions flush = new FlushOptions();
+                WriteOptions unlogged = new WriteOptions().setDisableWAL(true)) {
+            for (int table = 0; table < NewTables.MOST; table++) {
+                for (int row = 0; row < 2 * BYTES / value.length; row++) {
+                    random.nextBytes(value);
+                    db.put(unlogged, key(row * NewTables.MOST + table), value);
+                }
+                db.flush(flush);
+            }
+        }
+    }
+
+    private List<String> tables() {
+        return Stream.of(Objects.requireNonNull(folder.toFile().list()))
+                .filter(name -> name.endsWith(".sst"))
+                .sorted()
+                .toList();
     }
 }

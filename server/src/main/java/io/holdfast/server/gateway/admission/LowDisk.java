@@ -2,7 +2,7 @@
 package io.holdfast.server.gateway.admission;
 
 /**
- * Member whose free space is below its {@code disk.low}.
+ * Member whose free space is below its {@code disk.low}, or too small for a compaction.
  *
  * @param isVeryLow whether it is also below twice its {@code disk.critical}
  */
