@@ -53,8 +53,10 @@ def test_list_behaves_like_a_list(client):
 def test_values_at_the_limit_of_depth_pass(client):
     shared = client.dict()
     for wrap in (lambda x, _: [x], lambda x, _: {"k": x}):
-        shared["k"] = value = functools.reduce(wrap, range(29), 0)
-        assert shared.copy() == {"k": value}
+        for leaf in 0, bytes(5_000):
+            shared["k"] = value = functools.reduce(wrap, range(29), leaf)
+            assert client.transaction(then=[shared.put.step("k", value)])
+            assert shared.copy() == {"k": value}
 
 
 def test_conditional_writes_and_the_life_of_entries(client, other, name):
@@ -71,6 +73,24 @@ def test_conditional_writes_and_the_life_of_entries(client, other, name):
     until(lambda: shared.keys() == ["bound"])
     other.close()
     until(lambda: not shared)
+
+
+@pytest.mark.parametrize("size", [10, 5_000])
+def test_put_sets_the_life_of_an_entry_and_keeps_its_position(client, other, name, size):
+    shared, value = client.dict(name), bytes(size)
+    shared.update(dict.fromkeys(["first", "short", "bound", "last"], 0))
+    other.dict(name).put("bound", value, bound=True)
+    shared.put("short", value, ttl=0.05)
+    shared["first"] = value
+    until(lambda: shared.items() == [("first", value), ("bound", value), ("last", 0)])
+    other.close()
+    until(lambda: shared.keys() == ["first", "last"])
+
+
+def test_large_put_returns_no_previous_value(client):
+    shared = client.dict()
+    shared["k"] = value = bytes(100_000)
+    assert client._context.link.call(shared.put.step("k", value)._request.message).ByteSize() < 100
 
 
 def test_exact_keys_are_those_of_java(client):

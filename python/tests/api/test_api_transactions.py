@@ -50,6 +50,22 @@ def test_steps_have_the_results_of_their_calls(client):
         client.transaction(then=[result[steps[2]].release.step()])
 
 
+def test_steps_without_a_result_may_replace_more_than_the_limit_of_results(client):
+    large, entries, items = bytes(900_000), client.dict(), client.list()
+    for n in range(6):
+        entries[n] = large
+        items.append(large)
+    for steps in (
+        [entries.put.step(n, n) for n in range(3)],
+        [entries.put.step(n, bytes(5_000)) for n in range(3, 6)],
+        [items.set.step(n, n) for n in range(3)],
+        [items.delete.step(3) for _ in range(3)],
+    ):
+        result = client.transaction(then=steps)
+        assert [result[step] for step in steps] == [None] * 3
+    assert (entries.values(), items.copy()) == ([0, 1, 2, *[bytes(5_000)] * 3], [0, 1, 2])
+
+
 def test_wrong_steps_are_refused(client, other):
     step = client.value().add.step()
     with pytest.raises(TypeError, match="no step"):

@@ -61,7 +61,9 @@ def test_direct_writes_are_the_commands_of_the_clients_operations(endpoints, mon
         entries, items, jobs = manager.dict(), manager.list(), manager.Queue()
         keys = [None, True, -1, 1 << 70, 1.0, 1j, "é", "\udc80", (1, "a")]
         keys += [(1 << bits) - less for bits in range(65) for less in (0, 1)]
-        keys += [each * size for each in ("x", b"x") for size in (*range(130), *range(16_360, 16_390))]
+        keys += [
+            each * size for each in ("x", b"x") for size in (*range(130), *range(2_040, 2_050), *range(16_360, 16_390))
+        ]
         for key, value in [*zip(keys, keys, strict=True), ("proxy", [items])]:
             entries[key] = value
             items.append(value)

@@ -46,7 +46,7 @@ class List(SharedObject[M], Container[M]):
         if isinstance(index, slice):
             yield self._send(set_slice={"slice": as_slice(index), "values": [self._encode(each) for each in value]})
         else:
-            yield self._send(set={"index": as_index(index), "value": self._encode(value)})
+            yield self._discard(set={"index": as_index(index), "value": self._encode(value)})
 
     @step_operation
     def delete(self, index: int | slice) -> Plan[None]:
@@ -54,7 +54,7 @@ class List(SharedObject[M], Container[M]):
         if isinstance(index, slice):
             yield self._send(delete_slice={"slice": as_slice(index)})
         else:
-            yield self._send(pop={"index": as_index(index)})
+            yield self._discard(pop={"index": as_index(index)})
 
     @step_operation
     def compare_and_set(self, index: int, expected: Any, value: Any) -> Plan[bool]:

@@ -14,6 +14,7 @@ from holdfast._api.objects import MISSING, SharedObject
 from holdfast._api.plans import PAGE, Blocking, M, Plan, after, nanos, operation
 from holdfast._api.registrations import Registration
 from holdfast._api.steps import step_operation
+from holdfast._api.writes import LARGE_VALUE_BYTES
 from holdfast._codec import Opaque
 from holdfast._core import pb
 from holdfast.errors import DecodingError
@@ -71,7 +72,11 @@ class Dict(Keyed[M]):
 
     @step_operation
     def put(self, key: Any, value: Any, *, ttl: float | None = None, bound: bool = False) -> Plan[None]:
-        yield from self._write("put", ttl, bound, **self._entry(key, value))
+        entry = self._entry(key, value)
+        if entry["value"].ByteSize() < LARGE_VALUE_BYTES:
+            yield self._discard(binding={} if bound else None, put={**entry, "ttl_nanos": nanos("ttl", ttl)})
+        else:
+            yield from self._write("update", ttl, bound, entries=[entry])
 
     @step_operation
     def put_if_absent(self, key: Any, value: Any, *, ttl: float | None = None, bound: bool = False) -> Plan[bool]:

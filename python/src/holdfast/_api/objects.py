@@ -110,6 +110,12 @@ class SharedObject(Bound[M]):
         request.message.retain_results = True
         return request
 
+    def _discard(self, **fields: Any) -> Request:
+        """Returns a request whose reply has a stored value that the caller ignores."""
+        request = self._send(**fields)
+        request.discards = True
+        return request
+
     def _ask(self, **fields: Any) -> Request:
         return Request(pb.Query(**{self._field: {"object": self.id, **fields}}))
 

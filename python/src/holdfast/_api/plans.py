@@ -61,6 +61,8 @@ class Request:
     abandons: bool = True
     """False if the plan itself handles an interrupt."""
     sent: Call | None = None
+    discards: bool = False
+    """True if the plan ignores the reply. A transaction then omits it, because its results have a limit."""
 
     def submit(self, link: Link, blocks: bool = False) -> Call:
         if self.sent is None:

@@ -46,7 +46,9 @@ def _message(context: Context, step: Step[Any]) -> pb.TransactionStep:
         raise ValueError("The step belongs to another client. Open all objects of a transaction with one client.")
     if step._request.sent:
         raise ValueError("The step has already run. Create a new one.")
-    return pb.TransactionStep(**{"query" if step._reads else "command": step._request.message})
+    if step._reads:
+        return pb.TransactionStep(query=step._request.message)
+    return pb.TransactionStep(command=step._request.message, discard_result=step._request.discards)
 
 
 def _condition(context: Context, condition: Precondition | Fence) -> pb.TransactionCondition:

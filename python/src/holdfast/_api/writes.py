@@ -8,14 +8,23 @@ from holdfast._core import pb
 from holdfast._core.fields import nest, varint
 
 _DICT, _LIST, _QUEUE = (pb.Command.DESCRIPTOR.fields_by_name[kind].number for kind in ("dict", "list", "queue"))
-_DICT_PUT, _LIST_EXTEND, _QUEUE_PUT = (
+_DICT_PUT, _DICT_UPDATE, _LIST_EXTEND, _QUEUE_PUT = (
     command.DESCRIPTOR.fields_by_name[verb].number
-    for command, verb in ((pb.DictCommand, "put"), (pb.ListCommand, "extend"), (pb.QueueCommand, "put"))
+    for command, verb in (
+        (pb.DictCommand, "put"),
+        (pb.DictCommand, "update"),
+        (pb.ListCommand, "extend"),
+        (pb.QueueCommand, "put"),
+    )
 )
+LARGE_VALUE_BYTES = 2 << 10
+"""Size from which a put is sent as an update. The nodes would store and return the previous value, which is unused."""
 
 
 def dict_put(object_id: int, key: bytes, value: bytes) -> bytes:
-    return nest(_DICT, b"\x08" + varint(object_id) + nest(_DICT_PUT, nest(1, key) + nest(2, value)))
+    entry = nest(1, key) + nest(2, value)
+    write = nest(_DICT_PUT, entry) if len(value) < LARGE_VALUE_BYTES else nest(_DICT_UPDATE, nest(1, entry))
+    return nest(_DICT, b"\x08" + varint(object_id) + write)
 
 
 def list_append(object_id: int, value: bytes) -> bytes:
