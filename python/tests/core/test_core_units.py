@@ -117,6 +117,15 @@ def test_frames_and_windows_agree_with_h2(mute, window):
         assert not stream.receive() and "not HTTP/2, but 'HTTP/1.1 400" in stream.failure
 
 
+def test_close_before_the_greeting_names_a_full_node_as_a_cause(mute):
+    def closed():
+        raise ConnectionResetError("reset")
+
+    with closing(Stream(Settings.of(mute), Route(mute), "", pb.Opaque)) as stream:
+        stream.wire.read = closed
+        assert not stream.receive() and "TLS" in stream.failure and "limits.connections" in stream.failure
+
+
 def test_pushed_messages_agree_with_h2(mute):
     """The peer raises if a frame exceeds a window. The socket sometimes takes only a part."""
     draw, data = random.Random(4), bytearray()

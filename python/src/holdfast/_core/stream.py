@@ -192,7 +192,7 @@ class Stream:
         except (OSError, H2Error, DecodeError) as error:
             self._fail(error)
             if not self._greeted:
-                self.failure += " (is it a client port, and do both sides agree on TLS?)"
+                self.failure += " (is it a client port, and do both sides agree on TLS? Is limits.connections reached?)"
         return messages
 
     def _parse(self, data: bytes, messages: list[Any]) -> None:

@@ -51,7 +51,7 @@ public final class ConnectFailure {
             return "no connection (" + detail(status) + ")";
         }
         return "not a Holdfast client port: the TCP connection was accepted, but HTTP/2 was not (" + detail(status)
-                + "); or only one of the two ends uses TLS";
+                + "); or only one of the two ends uses TLS; or the node has reached limits.connections";
     }
 
     /** Returns the status of a stream whose connection has failed. */

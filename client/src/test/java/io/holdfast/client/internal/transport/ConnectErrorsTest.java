@@ -207,7 +207,8 @@ class ConnectErrorsTest {
         try {
             String address = "127.0.0.1:" + server.getAddress().getPort();
             assertThat(failure(address))
-                    .contains(address + ": not a Holdfast client port: the TCP connection was accepted,");
+                    .contains(address + ": not a Holdfast client port: the TCP connection was accepted,")
+                    .contains("limits.connections"); // a full node closes a connection at the same step
         } finally {
             server.stop(0);
         }
