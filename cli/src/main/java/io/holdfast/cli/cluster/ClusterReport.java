@@ -99,7 +99,8 @@ record ClusterReport(List<MemberView> views, Optional<ClusterConfig> config) {
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!low.isEmpty()) {
             warnings.add("Low disk: " + String.join(", ", low)
-                    + ". Commands that make the state grow are refused (disk.low) until there is more space.");
+                    + ". Commands that make the state grow are refused (disk.low) until there is more space."
+                    + " A disk also counts as low while the node's log reports aborted compactions.");
         }
         if (!members().isEmpty()) {
             config.ifPresent(file -> addDifferences(file, warnings));

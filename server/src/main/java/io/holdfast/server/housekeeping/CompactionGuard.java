@@ -30,19 +30,22 @@ final class CompactionGuard {
 
     private final LongSupplier room;
     private final Consumer<Boolean> allow;
+    private final Consumer<Boolean> lacksRoom;
     private final LongSupplier nanos;
     private boolean isPaused;
-    private long pausedAt;
+    private long changedAt;
     private long reserve;
 
     /**
      * @param room returns the bytes that may be written before this node stops
      * @param allow aborts and pauses the compactions for false, and resumes them for true
+     * @param lacksRoom receives true from an abort until compactions have run again for as long as the pause
      * @param nanos the monotonic clock
      */
-    CompactionGuard(LongSupplier room, Consumer<Boolean> allow, LongSupplier nanos) {
+    CompactionGuard(LongSupplier room, Consumer<Boolean> allow, Consumer<Boolean> lacksRoom, LongSupplier nanos) {
         this.room = room;
         this.allow = allow;
+        this.lacksRoom = lacksRoom;
         this.nanos = nanos;
     }
 
@@ -51,16 +54,19 @@ final class CompactionGuard {
         long now = nanos.getAsLong();
         long left = room.getAsLong();
         if (left < reserve) {
-            LOG.warn("compactions aborted and paused room={}: delete data, or enlarge the disk", left);
+            LOG.warn("compactions aborted and paused room-bytes={}: delete data, or enlarge the disk", left);
+            lacksRoom.accept(true);
             isPaused = true;
-            pausedAt = now;
+            changedAt = now;
             reserve = 0; // other writes may have used the room, and a small store must still be able to shrink
             allow.accept(false);
             left = room.getAsLong();
-        } else if (isPaused && now - pausedAt >= PAUSE_NANOS) {
-            pausedAt = now; // a failure is repeated after another pause
+        } else if (isPaused && now - changedAt >= PAUSE_NANOS) {
+            changedAt = now; // a failure is repeated after another pause
             allow.accept(true);
             isPaused = false;
+        } else if (now - changedAt >= PAUSE_NANOS) {
+            lacksRoom.accept(false);
         }
         reserve = Math.max(reserve, Math.min(RESERVE_BYTES, left / 2));
         return Math.max(Ticker.SHORT_MILLIS, Math.min(LONGEST_TICK_MILLIS, (left - reserve) / BYTES_PER_MILLI));

@@ -24,7 +24,8 @@ public final class DiskGuard {
     private volatile @Nullable FileStore volume;
     private volatile boolean low;
     private volatile boolean veryLow;
-    private volatile boolean compactionsPaused;
+    private volatile boolean lacksRoomToCompact;
+    private boolean wasLow;
 
     public DiskGuard(NodeConfig.Disk config, Path folder, FatalErrorHandler fatalErrors) {
         this.config = config;
@@ -35,12 +36,12 @@ public final class DiskGuard {
 
     /** Returns whether commands that make the state grow must be refused. */
     public boolean isLow() {
-        return low || compactionsPaused;
+        return low || lacksRoomToCompact;
     }
 
-    /** Returns whether the disk is low, and has less than twice the space at which this node stops. */
+    /** Returns whether large overwrites must be refused too. */
     public boolean isVeryLow() {
-        return veryLow;
+        return veryLow || lacksRoomToCompact;
     }
 
     /** Returns the free bytes on the volume. */
@@ -63,21 +64,22 @@ public final class DiskGuard {
         return Math.max(0, freeBytes() - config.critical());
     }
 
-    /** Counts the disk as low during a pause. Further writes would enlarge the compaction that has lacked room. */
-    void setCompactionsPaused(boolean isPaused) {
-        compactionsPaused = isPaused;
+    /** Counts the disk as very low meanwhile. Further writes would enlarge the compaction, and reduce its room. */
+    void setLacksRoomToCompact(boolean lacksRoom) {
+        lacksRoomToCompact = lacksRoom;
     }
 
     void check() {
         long free = freeBytes();
         if (free < config.critical()) {
-            fatalErrors.stop("the disk of " + folder + " has " + free + " bytes left, less than disk.critical", null);
+            String cause = "the disk of " + folder + " has " + free + " bytes left, less than disk.critical";
+            fatalErrors.stop(cause + "; enlarge it or remove other files, and start the node again", null);
         }
-        boolean wasLow = low;
         low = free < config.low();
         veryLow = low && free / 2 < config.critical();
-        if (low != wasLow) {
-            LOG.warn("free disk space changed folder={} free={} low={}", folder, free, low);
+        if (isLow() != wasLow) {
+            wasLow = !wasLow;
+            LOG.warn("free disk space changed folder={} free={} low={}", folder, free, wasLow);
         }
     }
 }

@@ -48,7 +48,8 @@ public final class Housekeeper implements AutoCloseable {
         this.raft = raft;
         this.gateway = gateway;
         this.leaderDuties = new LeaderDuties(gateway);
-        CompactionGuard guard = new CompactionGuard(disk::roomBytes, this::allowCompactions, System::nanoTime);
+        CompactionGuard guard = new CompactionGuard(
+                disk::roomBytes, raft.state()::allowCompactions, disk::setLacksRoomToCompact, System::nanoTime);
         this.compactions = new Ticker("compactions-" + config.self().name(), guard::tick);
         this.snapshots =
                 new SnapshotSchedule(config.snapshots(), new RaftState(raft.snapshots(), disk), System::nanoTime);
@@ -113,11 +114,6 @@ public final class Housekeeper implements AutoCloseable {
         gateway.streams().endSilentStreams();
         gateway.streams().endExpiredLogins();
         gateway.streams().closeUnusedCursors();
-    }
-
-    private void allowCompactions(boolean isAllowed) {
-        disk.setCompactionsPaused(!isAllowed);
-        raft.state().allowCompactions(isAllowed);
     }
 
     private void watchOthers() {

@@ -47,6 +47,11 @@ record RaftState(SnapshotWriter snapshots, DiskGuard disk) implements SnapshotSc
     }
 
     @Override
+    public long roomBytes() {
+        return disk.roomBytes();
+    }
+
+    @Override
     public CompletableFuture<Long> reclaimSpace() {
         return snapshots.reclaim(disk::roomBytes);
     }

@@ -32,8 +32,14 @@ final class SnapshotSchedule {
     /** Minimum time from a snapshot until a local one. Each syncs several files. */
     private static final long LOCAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Time between two attempts to free space. */
+    /** Longest time between two attempts to free space. */
     private static final long RECLAIM_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * Share of the room after one attempt below which the next one begins at once. Nothing refuses the removal of large
+     * values, and their results are stored until the client has received them.
+     */
+    private static final double URGENT_SHARE = 0.75;
 
     /** Time after a low disk during which these attempts continue. The rows of a deleted object go gradually. */
     private static final long AFTER_LOW_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -47,6 +53,7 @@ final class SnapshotSchedule {
     private long attemptAt;
     private long lowAt;
     private long reclaimAt;
+    private volatile long reclaimedRoom;
 
     /**
      * False until the first ordinary snapshot. A restart from a local one resets the counts, and must not postpone the
@@ -74,6 +81,9 @@ final class SnapshotSchedule {
 
         boolean isDiskLow();
 
+        /** Returns the bytes that may be written before this node stops. */
+        long roomBytes();
+
         /** Frees the space of deleted data, and takes a snapshot that replaces all others. */
         CompletableFuture<Long> reclaimSpace();
     }
@@ -100,16 +110,20 @@ final class SnapshotSchedule {
         boolean byWork = now - attemptAt >= LOCAL_NANOS
                 && subject.applyNanosSinceSnapshot() >= config.applyTime().toNanos();
         boolean postponed = subject.isLogNeeded() && subject.logBytes() < POSTPONED_LOG_BYTES;
-        if (now - lowAt < AFTER_LOW_NANOS && now - reclaimAt >= RECLAIM_NANOS && !subject.isLogNeeded()) {
+        if (now - lowAt < AFTER_LOW_NANOS && isReclaimDue(now) && !subject.isLogNeeded()) {
             reclaimAt = now;
             lastAt = now;
-            begin(subject::reclaimSpace, now);
+            begin(() -> subject.reclaimSpace().thenRun(() -> reclaimedRoom = subject.roomBytes()), now);
         } else if ((isDue(now) || (byWork && !hasPurged)) && !postponed) {
             lastAt = now;
             begin(() -> subject.takeSnapshot().thenRun(() -> hasPurged = true), now);
         } else if (byWork) {
             begin(subject::takeLocalSnapshot, now);
         }
+    }
+
+    private boolean isReclaimDue(long now) {
+        return now - reclaimAt >= RECLAIM_NANOS || subject.roomBytes() < URGENT_SHARE * reclaimedRoom;
     }
 
     private boolean isDue(long now) {

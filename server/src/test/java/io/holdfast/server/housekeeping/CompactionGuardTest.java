@@ -23,7 +23,9 @@ class CompactionGuardTest {
     private long incomplete;
     private long nanos = -PAUSE_NANOS / 2;
     private boolean fails;
-    private final CompactionGuard guard = new CompactionGuard(() -> room - incomplete, this::allow, () -> nanos);
+    private boolean lacksRoom;
+    private final CompactionGuard guard =
+            new CompactionGuard(() -> room - incomplete, this::allow, lacks -> lacksRoom = lacks, () -> nanos);
 
     private void allow(boolean isAllowed) {
         allowed.add(isAllowed);
@@ -71,6 +73,24 @@ class CompactionGuardTest {
         }
         guard.tick();
         assertThat(allowed).containsExactly(false, false, true);
+    }
+
+    @Test
+    void lackOfRoom_lasts_untilCompactionsHaveRunAsLongAsThePause() {
+        tickWith(384 * MIB);
+        assertThat(lacksRoom).isFalse();
+        for (int abort = 0; abort < 2; abort++) {
+            tickWith(60 * MIB);
+            nanos += PAUSE_NANOS;
+            tickWith(384 * MIB);
+            nanos += PAUSE_NANOS - 1;
+            guard.tick();
+            assertThat(lacksRoom).isTrue();
+        }
+
+        nanos++;
+        guard.tick();
+        assertThat(lacksRoom).isFalse();
     }
 
     @Test

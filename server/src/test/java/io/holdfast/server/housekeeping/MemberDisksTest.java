@@ -43,15 +43,15 @@ class MemberDisksTest {
     }
 
     @Test
-    void pauseOfCompactions_makesADiskLow_butAllowsOverwrites() {
+    void lackOfRoomToCompact_makesADiskVeryLow() {
         DiskGuard own = new DiskGuard(new NodeConfig.Disk(0, 0), folder, (why, cause) -> {});
         MemberDisks disks = new MemberDisks("n1", own, () -> answers, () -> now);
 
-        own.setCompactionsPaused(true);
+        own.setLacksRoomToCompact(true);
         own.check();
-        assertThat(disks.lowDisk()).contains(new LowDisk("n1", false));
+        assertThat(disks.lowDisk()).contains(new LowDisk("n1", true));
 
-        own.setCompactionsPaused(false);
+        own.setLacksRoomToCompact(false);
         assertThat(disks.lowDisk()).isEmpty();
     }
 

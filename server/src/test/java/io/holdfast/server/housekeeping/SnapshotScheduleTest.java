@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.server.config.NodeConfig;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,7 @@ class SnapshotScheduleTest {
         int takenLocally;
         long applyNanos;
         boolean diskLow;
+        long room;
         int reclaimed;
         CompletableFuture<Long> snapshot = new CompletableFuture<>();
 
@@ -58,6 +61,11 @@ class SnapshotScheduleTest {
         @Override
         public boolean isDiskLow() {
             return diskLow;
+        }
+
+        @Override
+        public long roomBytes() {
+            return room;
         }
 
         @Override
@@ -213,6 +221,22 @@ class SnapshotScheduleTest {
         node.diskLow = false;
         tickForSeconds(600);
         assertThat(node.reclaimed).isEqualTo(9);
+    }
+
+    @Test
+    void space_isReclaimedAtOnce_eachTimeAQuarterOfTheRoomIsUsed() {
+        node.snapshot.complete(5L);
+        tickForSeconds(10);
+        node.diskLow = true;
+        List<Integer> reclaimed = new ArrayList<>();
+
+        for (long room : new long[] {400, 300, 299, 299, 225, 224}) {
+            node.room = room;
+            schedule.tick();
+            reclaimed.add(node.reclaimed);
+        }
+
+        assertThat(reclaimed).containsExactly(1, 1, 2, 2, 2, 3);
     }
 
     @Test
