@@ -67,8 +67,9 @@ record Compaction(RocksDB db, BlobCollection collection, LongSupplier room) {
                 .forEach(ends::add);
         ends.add(null);
         byte[] from = null;
+        long kept = room.getAsLong() / 2; // a disk that is no longer low should stay so
         for (byte[] to : ends) {
-            if (room.getAsLong() <= Math.min(RANGE_BYTES, tableBytes())) {
+            if (room.getAsLong() <= Math.max(kept, Math.min(RANGE_BYTES, tableBytes()))) {
                 return false;
             }
             try (CompactRangeOptions usual = new CompactRangeOptions()) {

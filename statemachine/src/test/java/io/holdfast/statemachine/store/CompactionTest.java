@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,20 @@ class CompactionTest {
     }
 
     @Test
+    void compaction_ends_whenHalfOfItsRoomIsUsed() {
+        try (Store store = new BufferedStore(RocksStore.open(folder.resolve("store")))) {
+            long full = fillAndRemove(store, 2 << 10);
+            AtomicLong room = new AtomicLong(2L << 30);
+
+            store.compact(() -> room.getAndSet(1L << 30));
+            assertThat(store.statistics().fileBytes()).isEqualTo(full);
+
+            store.compact(room::get);
+            assertThat(store.statistics().fileBytes()).isLessThan(full / 3);
+        }
+    }
+
+    @Test
     void withoutAutomaticCompactions_writesAndRequestedOnesContinue() {
         try (Store store = new BufferedStore(RocksStore.open(folder.resolve("store")))) {
             store.allowCompactions(false);
@@ -90,16 +105,15 @@ class CompactionTest {
     @ValueSource(booleans = {true, false})
     void abort_deletesTheIncompleteFiles_andALaterCompactionCompletes(boolean isAutomatic) throws Exception {
         RocksLibrary.load();
+        writeOverlappingTables();
         try (RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
-                RateLimiter limiter = new RateLimiter(FAST);
-                RocksDB db = RocksDB.open(options.get().setRateLimiter(limiter), folder.toString())) {
-            Compaction.allow(db, false);
-            writeOverlappingTables(db);
+                RateLimiter limiter = new RateLimiter(BYTES); // the compaction needs 16 s
+                RocksDB db = RocksDB.open(
+                        options.get().setRateLimiter(limiter).setDisableAutoCompactions(true), folder.toString())) {
             List<String> before = tables();
             assertThat(before).hasSize(NewTables.MOST);
             Compaction requested = new Compaction(db, new BlobCollection(db, folder, () -> 0), () -> Long.MAX_VALUE);
 
-            limiter.setBytesPerSecond(BYTES); // the compaction needs 16 s
             FutureTask<Boolean> task = new FutureTask<>(requested::run);
             if (isAutomatic) {
                 Compaction.allow(db, true);
@@ -119,10 +133,12 @@ class CompactionTest {
         }
     }
 
-    private static void writeOverlappingTables(RocksDB db) throws RocksDBException {
+    private void writeOverlappingTables() throws RocksDBException {
         Random random = new Random(SEED);
         byte[] value = new byte[1 << 10];
-        try (FlushOptions flush = new FlushOptions();
+        try (RocksOptions options = new RocksOptions(StoreMemory.DEFAULT);
+                RocksDB db = RocksDB.open(options.get().setDisableAutoCompactions(true), folder.toString());
+                FlushOptions flush = new FlushOptions();
                 WriteOptions unlogged = new WriteOptions().setDisableWAL(true)) {
             for (int table = 0; table < NewTables.MOST; table++) {
                 for (int row = 0; row < 2 * BYTES / value.length; row++) {
