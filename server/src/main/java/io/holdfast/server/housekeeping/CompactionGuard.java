@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.housekeeping;
 
+import io.holdfast.server.config.NodeConfig;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class CompactionGuard {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionGuard.class);
 
-    /** Room that compactions leave to the log and the memtables. Of a smaller room, they leave half. */
+    /** Largest room that compactions leave to the log and the memtables. They may always use half of the room. */
     static final long RESERVE_BYTES = 64L << 20;
 
     /** Time without automatic compactions. The {@link SnapshotSchedule} frees the replaced files meanwhile. */
@@ -28,6 +29,7 @@ final class CompactionGuard {
 
     private static final long LONGEST_TICK_MILLIS = 2_000;
 
+    private final long maxReserve;
     private final LongSupplier room;
     private final Consumer<Boolean> allow;
     private final Consumer<Boolean> lacksRoom;
@@ -37,12 +39,19 @@ final class CompactionGuard {
     private long reserve;
 
     /**
+     * @param disk the limits; compactions are only aborted below {@code disk.low}, because an abort refuses writes
      * @param room returns the bytes that may be written before this node stops
      * @param allow aborts and pauses the compactions for false, and resumes them for true
      * @param lacksRoom receives true from an abort until compactions have run again for as long as the pause
      * @param nanos the monotonic clock
      */
-    CompactionGuard(LongSupplier room, Consumer<Boolean> allow, Consumer<Boolean> lacksRoom, LongSupplier nanos) {
+    CompactionGuard(
+            NodeConfig.Disk disk,
+            LongSupplier room,
+            Consumer<Boolean> allow,
+            Consumer<Boolean> lacksRoom,
+            LongSupplier nanos) {
+        this.maxReserve = Math.min(RESERVE_BYTES, disk.low() - disk.critical());
         this.room = room;
         this.allow = allow;
         this.lacksRoom = lacksRoom;
@@ -68,7 +77,7 @@ final class CompactionGuard {
         } else if (now - changedAt >= PAUSE_NANOS) {
             lacksRoom.accept(false);
         }
-        reserve = Math.max(reserve, Math.min(RESERVE_BYTES, left / 2));
+        reserve = Math.max(reserve, Math.min(maxReserve, left / 2));
         return Math.max(Ticker.SHORT_MILLIS, Math.min(LONGEST_TICK_MILLIS, (left - reserve) / BYTES_PER_MILLI));
     }
 }

@@ -49,7 +49,11 @@ public final class Housekeeper implements AutoCloseable {
         this.gateway = gateway;
         this.leaderDuties = new LeaderDuties(gateway);
         CompactionGuard guard = new CompactionGuard(
-                disk::roomBytes, raft.state()::allowCompactions, disk::setLacksRoomToCompact, System::nanoTime);
+                config.disk(),
+                disk::roomBytes,
+                raft.state()::allowCompactions,
+                disk::setLacksRoomToCompact,
+                System::nanoTime);
         this.compactions = new Ticker("compactions-" + config.self().name(), guard::tick);
         this.snapshots =
                 new SnapshotSchedule(config.snapshots(), new RaftState(raft.snapshots(), disk), System::nanoTime);

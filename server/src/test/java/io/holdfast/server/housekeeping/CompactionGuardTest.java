@@ -7,6 +7,7 @@ import static io.holdfast.server.housekeeping.CompactionGuard.RESERVE_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.config.NodeConfig;
 import io.holdfast.statemachine.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,8 +25,11 @@ class CompactionGuardTest {
     private long nanos = -PAUSE_NANOS / 2;
     private boolean fails;
     private boolean lacksRoom;
-    private final CompactionGuard guard =
-            new CompactionGuard(() -> room - incomplete, this::allow, lacks -> lacksRoom = lacks, () -> nanos);
+    private CompactionGuard guard = guard(new NodeConfig.Disk(512 * MIB, 128 * MIB));
+
+    private CompactionGuard guard(NodeConfig.Disk disk) {
+        return new CompactionGuard(disk, () -> room - incomplete, this::allow, lacks -> lacksRoom = lacks, () -> nanos);
+    }
 
     private void allow(boolean isAllowed) {
         allowed.add(isAllowed);
@@ -104,6 +108,17 @@ class CompactionGuardTest {
 
         tickWith(4 * MIB);
         assertThat(allowed).containsExactly(false, true, false);
+    }
+
+    @Test
+    void diskThatIsNotLow_abortsNothing() {
+        guard = guard(new NodeConfig.Disk(138 * MIB, 128 * MIB));
+        tickWith(384 * MIB);
+        tickWith(10 * MIB);
+        assertThat(allowed).isEmpty();
+
+        tickWith(10 * MIB - 1);
+        assertThat(allowed).containsExactly(false);
     }
 
     @Test
