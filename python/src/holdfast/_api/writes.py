@@ -18,7 +18,7 @@ _DICT_PUT, _DICT_UPDATE, _LIST_EXTEND, _QUEUE_PUT = (
     )
 )
 LARGE_VALUE_BYTES = 2 << 10
-"""Size from which a put is sent as an update. The nodes would store and return the previous value, which is unused."""
+"""Size from which the client sends a put as an update. The nodes would store and return the unused previous value."""
 
 
 def dict_put(object_id: int, key: bytes, value: bytes) -> bytes:

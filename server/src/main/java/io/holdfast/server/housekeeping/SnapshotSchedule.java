@@ -36,8 +36,8 @@ final class SnapshotSchedule {
     private static final long RECLAIM_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * Share of the room after one attempt below which the next one begins at once. Nothing refuses the removal of large
-     * values, and their results are stored until the client has received them.
+     * Share of the room that the last attempt has left. Below it, the next one begins at once, because the node accepts
+     * each removal of a large value, and stores its result until the client has received it.
      */
     private static final double URGENT_SHARE = 0.75;
 

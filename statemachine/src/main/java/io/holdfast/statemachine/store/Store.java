@@ -136,7 +136,7 @@ public interface Store extends StoreReader {
     default void compact(LongSupplier room) {}
 
     /**
-     * Starts or stops the automatic compactions. To stop also aborts all running ones, including that of {@link
+     * Starts or stops the automatic compactions. A stop also aborts all running ones, including that of {@link
      * #compact}, and blocks until their incomplete files are deleted. Any thread may call this.
      */
     default void allowCompactions(boolean isAllowed) {}
