@@ -97,7 +97,10 @@ public final class RaftNode implements AutoCloseable {
                 folder.resolve("store"),
                 store -> new BufferedStore(
                         new FilteredStore(
-                                RocksStore.open(store, memory, room),
+                                new WriteBehindStore(
+                                        RocksStore.open(store, memory, room),
+                                        "store-" + config.self().name(),
+                                        cause -> observers.fatalErrors().stop("writing the store failed", cause)),
                                 metrics.waits().of(DiskWaits.Part.STORE),
                                 filter),
                         memory,

@@ -258,7 +258,7 @@ public final class BufferedStore implements Store {
             List<Change> changes = new ArrayList<>(buffer.values());
             changes.replaceAll(Change::serialized);
             try {
-                store.write(ChangeOrder.sorted(changes));
+                store.write(changes);
             } catch (StoreException e) {
                 failure = e;
                 throw e;

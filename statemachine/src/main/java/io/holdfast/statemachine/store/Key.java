@@ -106,7 +106,8 @@ public final class Key implements Comparable<Key> {
         return bytes;
     }
 
-    static Key ofBytes(byte[] bytes) {
+    /** Returns the key with these bytes. The caller must not change them afterwards. */
+    public static Key ofBytes(byte[] bytes) {
         return new Key(
                 bytes.length == 0 ? 0 : bytes[0],
                 read(bytes, 1),

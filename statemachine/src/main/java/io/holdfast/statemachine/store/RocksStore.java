@@ -145,7 +145,7 @@ public final class RocksStore implements Store {
 
     @Override
     public void write(List<Change> changes) {
-        try (WriteBatch batch = WriteBatches.of(changes)) {
+        try (WriteBatch batch = WriteBatches.of(ChangeOrder.sorted(changes))) {
             db.write(writeOptions, batch);
             if (!hasGarbage && batch.hasDelete()) {
                 hasGarbage = true;

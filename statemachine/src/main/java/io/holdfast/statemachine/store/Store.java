@@ -20,7 +20,7 @@ public interface Store extends StoreReader {
         /** Size up to which a message is kept. Larger ones can take far more heap than their bytes. */
         private static final int SMALL_BYTES = 512;
 
-        final Key key;
+        public final Key key;
 
         /** The message; null if the row is removed, or given as bytes. */
         final @Nullable MessageLite row;

@@ -13,7 +13,7 @@ public record StoreMemory(int percent, long encodedBytes) {
     private static final long MEMTABLE_BYTES = 32L << 20;
     private static final long BLOCK_CACHE_BYTES = 64L << 20;
 
-    /** Upper bound for the parts that are written at once, because entries wait meanwhile. */
+    /** Upper bound for the parts that are written at once, because entries may wait meanwhile. */
     private static final int MAX_WRITTEN_PERCENT = 400;
 
     /** Share of the default memory that RocksDB leaves to encoded rows, which save far more time for each byte. */
