@@ -7,12 +7,21 @@ import static io.holdfast.server.housekeeping.CompactionGuard.RESERVE_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.StoreException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,6 +51,19 @@ class CompactionGuardTest {
     private void tickWith(long bytes) {
         room = bytes;
         guard.tick();
+    }
+
+    @Test
+    void compactionOfOneFile_fitsTheDefaultRoom(@TempDir Path folder) throws IOException {
+        NodeConfig.Disk disk = ConfigReader.check(Path.of("../conf/holdfast.yaml"), Map.of(), Optional.empty())
+                .config()
+                .disk();
+        RocksStore.open(folder).close();
+        Matcher limit =
+                Pattern.compile("max_compaction_bytes: (\\d+)").matcher(Files.readString(folder.resolve("LOG")));
+
+        assertThat(limit.find()).isTrue();
+        assertThat(Long.parseLong(limit.group(1))).isLessThan(disk.low() - disk.critical() - RESERVE_BYTES);
     }
 
     @ParameterizedTest

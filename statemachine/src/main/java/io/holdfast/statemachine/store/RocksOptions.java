@@ -29,6 +29,12 @@ final class RocksOptions implements AutoCloseable {
     /** Growth of that size with each further level, so that the files of a large state can stay open. */
     private static final int TABLE_GROWTH = 2;
 
+    /**
+     * Bytes of the next level that one file may overlap, and so about the size of its compaction. RocksDB's 400 MiB
+     * exceed the default space between {@code disk.low} and {@code disk.critical}.
+     */
+    private static final long COMPACTION_BYTES = 192L << 20;
+
     /** Share of a memtable for its Bloom filter, which saves the search for a row that is not in it. */
     private static final double MEMTABLE_FILTER_SHARE = 0.02;
 
@@ -88,6 +94,7 @@ final class RocksOptions implements AutoCloseable {
                 .setMaxBytesForLevelBase(MEMTABLES * memory.memtableBytes()) // full tables are merged sooner
                 .setTargetFileSizeBase(TABLE_BYTES)
                 .setTargetFileSizeMultiplier(TABLE_GROWTH)
+                .setMaxCompactionBytes(COMPACTION_BYTES)
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setTableFormatConfig(new BlockBasedTableConfig()
