@@ -9,6 +9,7 @@ import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
 import io.holdfast.server.config.MemoryBudget;
 import io.holdfast.server.gateway.log.EntryPace;
+import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.server.raft.WriteBehindStore;
 import io.holdfast.statemachine.Kernel;
 import io.holdfast.statemachine.access.Caller;
@@ -80,8 +81,14 @@ final class KernelBed implements AutoCloseable {
     }
 
     KernelBed(Path folder) {
-        // After a failure, the next write throws it.
-        this(new BufferedStore(new WriteBehindStore(RocksStore.open(folder, MEMORY), "store", cause -> {}), MEMORY));
+        this(new BufferedStore(
+                new WriteBehindStore(
+                        RocksStore.open(folder, MEMORY),
+                        MEMORY,
+                        "store",
+                        new WaitTracker(System::nanoTime),
+                        Throwable::printStackTrace),
+                MEMORY));
     }
 
     KernelBed(Store store) {

@@ -7,11 +7,13 @@ import io.holdfast.server.config.AdvertisedAddresses;
 import io.holdfast.server.config.NodeConfig;
 import io.holdfast.server.metrics.ApplyMetrics;
 import io.holdfast.server.metrics.DiskWaits;
+import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.server.tls.PortTls;
 import io.holdfast.server.transport.SocketRpc;
 import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.EncodedRows;
 import io.holdfast.statemachine.store.RocksStore;
+import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,18 +95,18 @@ public final class RaftNode implements AutoCloseable {
         StoreMemory memory = config.limits().memory().store().withinDirect(PlatformDependent.maxDirectMemory());
         EncodedRows encoded = new EncodedRows(memory.encodedBytes());
         var filter = FilteredStore.memory(memory.filterBytes());
+        WaitTracker waits = metrics.waits().of(DiskWaits.Part.STORE);
         LiveState live = new LiveState(
                 folder.resolve("store"),
-                store -> new BufferedStore(
-                        new FilteredStore(
-                                new WriteBehindStore(
-                                        RocksStore.open(store, memory, room),
-                                        "store-" + config.self().name(),
-                                        cause -> observers.fatalErrors().stop("writing the store failed", cause)),
-                                metrics.waits().of(DiskWaits.Part.STORE),
-                                filter),
-                        memory,
-                        encoded),
+                store -> {
+                    Store rocks = new WriteBehindStore(
+                            RocksStore.open(store, memory, room),
+                            memory,
+                            "store-" + config.self().name(),
+                            waits,
+                            cause -> observers.fatalErrors().stop("writing the store failed", cause));
+                    return new BufferedStore(new FilteredStore(rocks, waits, filter), memory, encoded);
+                },
                 config.limits().counts().stateHashes());
         ReplicatedState state = new ReplicatedState(live, observers);
         Stalls stalls = new Stalls(metrics.waits(), config.raft().electionMax());

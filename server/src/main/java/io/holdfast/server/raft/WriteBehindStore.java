@@ -4,10 +4,12 @@ package io.holdfast.server.raft;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
+import io.holdfast.statemachine.store.StoreMemory;
 import io.holdfast.statemachine.store.StoreReader;
 import io.holdfast.statemachine.store.StoreStatistics;
 import java.nio.file.Path;
@@ -23,9 +25,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Store that passes a write of many rows to another store on a thread of its own, so that entries are applied
- * meanwhile. At most one write is pending. Reads of single rows see it; all other uses of rows wait for it. So this
- * store never changes a result.
+ * Store that passes a write of many small rows to another store on a thread of its own, so that entries are applied
+ * meanwhile. At most one write is pending. {@link #get} sees its rows, and {@link #getSome} leaves them out. All other
+ * uses of rows wait for it. So this store never changes a result.
  *
  * <p>The caller must not change the list of a write, or start two writes at the same time. After a pending write has
  * failed, each method that would wait for it throws a {@link StoreException}.
@@ -35,7 +37,9 @@ public final class WriteBehindStore implements Store {
     static final int LEAST_ROWS = 512;
 
     private final Store store;
+    private final long maxBytes;
     private final ExecutorService writer;
+    private final WaitTracker waits;
     private final Consumer<Throwable> failed;
 
     /** The write that the other store may still lack. One that has failed stays here. */
@@ -47,29 +51,38 @@ public final class WriteBehindStore implements Store {
     /**
      * Creates a store that owns the other one, and closes it.
      *
-     * @param thread the name of the thread, which starts with the first large write
+     * @param memory limits the bytes of a pending write; the caller waits for a larger one
+     * @param thread the name of the thread, which starts with the first pending write
+     * @param waits measures the writes of that thread
      * @param failed receives the failure of a pending write on that thread, because the next write may come much later
      */
-    public WriteBehindStore(Store store, String thread, Consumer<Throwable> failed) {
+    public WriteBehindStore(
+            Store store, StoreMemory memory, String thread, WaitTracker waits, Consumer<Throwable> failed) {
         this.store = store;
+        this.maxBytes = memory.pendingBytes();
         this.writer = NodeThreads.single(thread);
+        this.waits = waits;
         this.failed = failed;
     }
 
     @Override
     public void write(List<Change> changes) {
         awaitWrite();
-        if (changes.size() < LEAST_ROWS) {
+        if (changes.size() < LEAST_ROWS
+                || changes.stream().mapToLong(Change::bytes).sum() > maxBytes) {
             store.write(changes);
             return;
         }
         FutureTask<?> task = new FutureTask<>(() -> writePending(changes), null);
         pending = new Pending(task, Suppliers.memoize(() -> byKey(changes)));
         try {
-            writer.execute(task);
-        } catch (RejectedExecutionException
-                | OutOfMemoryError e) { // without a thread, the next use would wait for ever
-            task.run();
+            writer.execute(() -> {
+                WaitTracker.Wait wait = waits.begin();
+                task.run();
+                wait.end();
+            });
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            task.run(); // there is no thread for it
         }
     }
 

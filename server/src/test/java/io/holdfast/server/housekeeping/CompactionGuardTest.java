@@ -63,7 +63,8 @@ class CompactionGuardTest {
                 Pattern.compile("max_compaction_bytes: (\\d+)").matcher(Files.readString(folder.resolve("LOG")));
 
         assertThat(limit.find()).isTrue();
-        assertThat(Long.parseLong(limit.group(1))).isLessThan(disk.low() - disk.critical() - RESERVE_BYTES);
+        long withItsInputs = Long.parseLong(limit.group(1)) * 4 / 3;
+        assertThat(withItsInputs).isLessThan(disk.low() - disk.critical() - RESERVE_BYTES);
     }
 
     @ParameterizedTest

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.server.threads.NodeThreads;
+import io.holdfast.server.threads.ThreadScope;
 import io.holdfast.statemachine.store.BufferedStore;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.MemoryStore;
@@ -53,6 +56,7 @@ class WriteBehindStoreTest {
 
     private final CompletableFuture<Throwable> reported = new CompletableFuture<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final WaitTracker waits = new WaitTracker(System::nanoTime);
     private Store below;
     private Store store;
 
@@ -81,7 +85,7 @@ class WriteBehindStoreTest {
                     calls.add(method.getName());
                     return method.invoke(below, arguments);
                 });
-        store = new WriteBehindStore(slow, "store-test", reported::complete);
+        store = new WriteBehindStore(slow, StoreMemory.DEFAULT, "store-test", waits, reported::complete);
     }
 
     @AfterEach
@@ -117,9 +121,45 @@ class WriteBehindStoreTest {
         assertThat(store.get(key(0))).isEqualTo(OLD);
     }
 
+    @Test
+    void hangingWrite_isMeasured_whileNoCallerWaits() {
+        store.write(changes(ROWS));
+
+        await().until(() -> waits.waitingNanos() > 0);
+        disk.complete(null);
+        await().until(() -> waits.waitingNanos() == 0);
+    }
+
+    @Test
+    void writeAboveTheBoundOfTheHeap_isNotPending() {
+        byte[] value = new byte[(int) StoreMemory.DEFAULT.pendingBytes() / ROWS];
+        disk.complete(new StoreException("no space", new IOException()));
+
+        assertThatThrownBy(() -> store.write(IntStream.range(0, ROWS)
+                        .mapToObj(i -> new Store.Change(key(i), value))
+                        .toList()))
+                .isSameAs(disk.join());
+    }
+
+    @Test
+    void withoutItsThread_theCallerWrites() {
+        disk.complete(null);
+        ThreadScope scope = new ThreadScope("test", error -> {});
+        Store ended = CompletableFuture.supplyAsync(
+                        () -> new WriteBehindStore(below, StoreMemory.DEFAULT, "ended", waits, reported::complete),
+                        task -> NodeThreads.create(scope, "owner", task).start())
+                .join();
+        scope.end();
+
+        ended.write(changes(ROWS));
+
+        assertThat(below.get(key(1))).isEqualTo(NEW);
+    }
+
     static List<Named<Consumer<Store>>> usesThatWait() {
         return List.of(
                 Named.of("write", store -> store.write(changes(ROWS))),
+                Named.of("small write", store -> store.write(changes(1))),
                 Named.of("scan", store -> store.scan(key(0), key(1)).close()),
                 Named.of("last", store -> store.last(key(0), key(1))),
                 Named.of("snapshot", store -> store.snapshot().close()),

@@ -30,8 +30,8 @@ final class RocksOptions implements AutoCloseable {
     private static final int TABLE_GROWTH = 2;
 
     /**
-     * Bytes of the next level that one file may overlap, and so about the size of its compaction. RocksDB's 400 MiB
-     * exceed the default space between {@code disk.low} and {@code disk.critical}.
+     * Bytes of the next level that a new file may overlap. Its compaction rewrites them. RocksDB's 400 MiB exceed the
+     * default space between {@code disk.low} and {@code disk.critical}.
      */
     private static final long COMPACTION_BYTES = 192L << 20;
 

@@ -82,7 +82,7 @@ public interface Store extends StoreReader {
         }
 
         /** Returns the length of the key and the serialized row. */
-        int bytes() {
+        public int bytes() {
             return key.length() + rowBytes;
         }
 

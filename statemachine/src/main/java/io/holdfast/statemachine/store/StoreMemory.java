@@ -35,7 +35,7 @@ public record StoreMemory(int percent, long encodedBytes) {
 
     /** Returns the upper bound on the heap for decoded and buffered rows. */
     public long heapBytes() {
-        return cacheBytes() + bufferBytes() + itemBytes();
+        return cacheBytes() + bufferBytes() + pendingBytes() + itemBytes();
     }
 
     /** Returns the upper bound on the encoded rows and the filter, and on the caches of RocksDB. */
@@ -64,6 +64,11 @@ public record StoreMemory(int percent, long encodedBytes) {
 
     long bufferBytes() {
         return written(4L << 20);
+    }
+
+    /** Returns the most bytes of keys and rows that may be on their way to RocksDB while the buffer fills again. */
+    public long pendingBytes() {
+        return written(1L << 20);
     }
 
     /** Returns the heap for new outcomes and items of queues: by default about 29,000 items of 100 bytes. */
