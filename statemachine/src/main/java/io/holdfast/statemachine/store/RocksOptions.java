@@ -65,6 +65,12 @@ final class RocksOptions implements AutoCloseable {
     /** Share of the cache for indexes, filters and blocks that were read again. Random reads would evict them. */
     private static final double PROTECTED_SHARE = 0.7;
 
+    /**
+     * Number of keys of an index that share their common beginning. An index then has a quarter of its default size. A
+     * longer run saves little more, and a read decodes half of it.
+     */
+    private static final int INDEX_RUN = 8;
+
     private final Cache blockCache;
     private final BloomFilter bloomFilter = new BloomFilter(10);
     private final Options options;
@@ -100,8 +106,9 @@ final class RocksOptions implements AutoCloseable {
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(blockCache)
                         .setFilterPolicy(bloomFilter)
+                        .setIndexBlockRestartInterval(INDEX_RUN)
                         .setIndexType(IndexType.kTwoLevelIndexSearch)
-                        .setPartitionFilters(true) // until TableFilters knows the size of the state
+                        .setPartitionFilters(true) // until TableLayout knows the size of the state
                         .setPinTopLevelIndexAndFilter(true)
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)

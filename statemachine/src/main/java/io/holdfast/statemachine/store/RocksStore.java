@@ -41,7 +41,7 @@ public final class RocksStore implements Store {
     }
 
     private final RocksOptions options;
-    private final TableFilters filters;
+    private final TableLayout layout;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions readOptions = new ReadOptions();
     private final ReadOptions someOptions = new ReadOptions().setValueSizeSoftLimit(SOME_BYTES);
@@ -55,7 +55,7 @@ public final class RocksStore implements Store {
 
     private RocksStore(Path folder, StoreMemory memory, LongSupplier room) throws RocksDBException {
         options = new RocksOptions(memory);
-        filters = new TableFilters(memory);
+        layout = new TableLayout(memory);
         db = RocksDB.open(options.get(), folder.toString());
         blobs = new BlobCollection(db, folder, room);
     }
@@ -163,7 +163,7 @@ public final class RocksStore implements Store {
     @Override
     public void checkpoint(Path folder) {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
-            filters.adapt(db);
+            layout.adapt(db);
             blobs.adapt();
             checkpoint.createCheckpoint(folder.toString());
             NewTables.merge(db);
