@@ -66,8 +66,8 @@ final class RocksOptions implements AutoCloseable {
     private static final double PROTECTED_SHARE = 0.7;
 
     /**
-     * Number of keys of an index that share their common beginning. An index then has a quarter of its default size. A
-     * longer run saves little more, and a read decodes half of it.
+     * Number of keys of an index that share their common beginning. With short numbered keys, an index then has a
+     * quarter of its default size. A longer run saves little more, and a read decodes half of it.
      */
     private static final int INDEX_RUN = 8;
 

@@ -146,6 +146,7 @@ public final class RocksStore implements Store {
     @Override
     public void write(List<Change> changes) {
         try (WriteBatch batch = WriteBatches.of(ChangeOrder.sorted(changes))) {
+            layout.prepare(db, changes);
             db.write(writeOptions, batch);
             if (!hasGarbage && batch.hasDelete()) {
                 hasGarbage = true;

@@ -2,6 +2,7 @@
 package io.holdfast.statemachine.store;
 
 import java.lang.reflect.Constructor;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -16,6 +17,9 @@ import org.rocksdb.Status;
 final class TableLayout {
     /** Largest cache that counts, because a snapshot may move to a node with the default memory. */
     private static final long MOST_CACHE_BYTES = 48L << 20;
+
+    /** Longest key for whole indexes. With longer ones, an index could outgrow the cache between two checkpoints. */
+    static final int MOST_KEY_BYTES = 256;
 
     /** The layouts for a growing state. RocksDB partitions a filter only together with the index. */
     private enum Layout {
@@ -33,11 +37,20 @@ final class TableLayout {
     private final long mostFilterBytes;
     private final long mostIndexBytes;
     private @Nullable Layout chosen;
+    private volatile boolean hasLongKeys;
 
     TableLayout(StoreMemory memory) {
         long cacheBytes = Math.min(MOST_CACHE_BYTES, memory.blockCacheBytes());
         mostFilterBytes = cacheBytes * 2 / 3;
         mostIndexBytes = cacheBytes / 8;
+    }
+
+    /** Partitions the indexes from the first long key on. It must be called before the changes are written. */
+    void prepare(RocksDB db, List<Store.Change> changes) throws RocksDBException {
+        if (!hasLongKeys && changes.stream().anyMatch(change -> change.key.length() > MOST_KEY_BYTES)) {
+            hasLongKeys = true;
+            adapt(db);
+        }
     }
 
     /**
@@ -58,7 +71,8 @@ final class TableLayout {
         if (Long.parseLong(sizes.get("filter_size")) > mostFilterBytes) {
             return Layout.PARTITIONED;
         }
-        return Long.parseLong(sizes.get("index_size")) > mostIndexBytes ? Layout.PARTITIONED_INDEX : Layout.WHOLE;
+        boolean isLarge = hasLongKeys || Long.parseLong(sizes.get("index_size")) > mostIndexBytes;
+        return isLarge ? Layout.PARTITIONED_INDEX : Layout.WHOLE;
     }
 
     /**

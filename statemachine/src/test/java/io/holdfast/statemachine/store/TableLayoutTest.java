@@ -61,17 +61,37 @@ class TableLayoutTest {
     }
 
     @Test
-    void longKeys_partitionTheIndexBeforeTheFilter_andKeepTheirRows() throws IOException, RocksDBException {
+    void largeIndexes_getPartitionsBeforeTheFilters_untilTheirRowsAreRemoved() throws IOException, RocksDBException {
         try (Store store = RocksStore.open(folder.resolve("store"), SMALL)) {
-            addBlocks(store, 0, 400); // without shared beginnings, this index would already be too large
+            addBlocks(store, 0, 1_000); // without shared beginnings, this index would already be too large
             assertThat(indexPartitionsOfNextTable(store)).isZero();
-            addBlocks(store, 400, 1_000);
+            addBlocks(store, 1_000, 3_000);
             assertThat(indexPartitionsOfNextTable(store)).isOne();
             assertThat(filterOfNextTable(store)).containsExactly(WHOLE);
 
-            for (int row = 0; row < 1_000; row++) {
-                assertThat(store.get(longKey(row))).startsWith(key(row));
+            addBlocks(store, 3_000, 4_000);
+            for (int row = 0; row < 4_000; row++) {
+                assertThat(store.get(longestKey(row))).startsWith(key(row));
             }
+
+            store.write(IntStream.range(0, 4_000)
+                    .mapToObj(row -> new Store.Change(longestKey(row), null))
+                    .toList());
+            store.compact(() -> Long.MAX_VALUE);
+            assertThat(indexPartitionsOfNextTable(store)).isZero();
+        }
+    }
+
+    @Test
+    void longKey_getsAPartitionedIndexWithoutACheckpoint() throws IOException, RocksDBException {
+        Path live = folder.resolve("store");
+        try (Store store = RocksStore.open(live)) {
+            assertThat(indexPartitionsOfNextTable(store)).isZero();
+            store.write(List.of(new Store.Change(Arrays.copyOf(key(0), TableLayout.MOST_KEY_BYTES + 1), key(0))));
+            store.compact(() -> Long.MAX_VALUE);
+
+            assertThat(indexPartitions(newestTable(live))).isOne();
+            assertThat(indexPartitionsOfNextTable(store)).isOne();
         }
     }
 
@@ -85,21 +105,25 @@ class TableLayoutTest {
 
     /** Finds the filter by the name of its block. */
     private List<String> filterOfNextTable(Store store) throws IOException {
-        String table = Files.readString(nextTable(store), ISO_8859_1);
+        String table = Files.readString(newestTable(addAndCheckpoint(store, 1)), ISO_8859_1);
         return Stream.of(WHOLE, PARTITIONED).filter(table::contains).toList();
     }
 
     private long indexPartitionsOfNextTable(Store store) throws IOException, RocksDBException {
+        return indexPartitions(newestTable(addAndCheckpoint(store, 1)));
+    }
+
+    private static long indexPartitions(Path file) throws RocksDBException {
         try (Options options = new Options();
                 SstFileReader table = new SstFileReader(options)) {
-            table.open(nextTable(store).toString());
+            table.open(file.toString());
             return table.getTableProperties().getIndexPartitions();
         }
     }
 
-    /** Writes a table with one row, and finds it as the newest of the tiny ones. */
-    private Path nextTable(Store store) throws IOException {
-        try (Stream<Path> files = Files.list(addAndCheckpoint(store, 1))) {
+    /** Returns the newest of the tiny tables. A compaction may have written a newer large one. */
+    private static Path newestTable(Path store) throws IOException {
+        try (Stream<Path> files = Files.list(store)) {
             return files.filter(file -> file.toString().endsWith(".sst"))
                     .max(Comparator.comparing((Path file) -> file.toFile().length() < 4_096)
                             .thenComparing(Path::toString))
@@ -110,13 +134,14 @@ class TableLayoutTest {
     /** Adds rows that each fill a block, and so have an entry in the index. */
     private void addBlocks(Store store, int from, int to) {
         store.write(IntStream.range(from, to)
-                .mapToObj(row -> new Store.Change(longKey(row), Arrays.copyOf(key(row), 4_096)))
+                .mapToObj(row -> new Store.Change(longestKey(row), Arrays.copyOf(key(row), 4_096)))
                 .toList());
         store.checkpoint(folder.resolve("blocks-" + to));
     }
 
-    private static byte[] longKey(int row) {
-        return Key.of((byte) 2, "%01000d".formatted(row)).bytes();
+    private static byte[] longestKey(int row) {
+        return Key.of((byte) 2, "0".repeat(TableLayout.MOST_KEY_BYTES - 5) + (1_000 + row))
+                .bytes();
     }
 
     private Path addAndCheckpoint(Store store, int count) {
