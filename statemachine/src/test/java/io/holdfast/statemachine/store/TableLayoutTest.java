@@ -20,7 +20,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
 class TableLayoutTest {
-    /** Its cache may have the filters of about 350,000 rows, and 84 KB of indexes. */
+    /** Memory for the whole filters of about 350,000 rows, and for 84 KB of whole indexes. */
     private static final StoreMemory SMALL = new StoreMemory(1);
 
     private static final String WHOLE = "fullfilter.";
