@@ -48,8 +48,12 @@ final class TableLayout {
     /** Partitions the indexes from the first long key on. It must be called before the changes are written. */
     void prepare(RocksDB db, List<Store.Change> changes) throws RocksDBException {
         if (!hasLongKeys && changes.stream().anyMatch(change -> change.key.length() > MOST_KEY_BYTES)) {
-            hasLongKeys = true;
-            adapt(db);
+            synchronized (this) {
+                hasLongKeys = true;
+                if (chosen == Layout.WHOLE) {
+                    choose(db, Layout.PARTITIONED_INDEX);
+                }
+            }
         }
     }
 
@@ -63,8 +67,12 @@ final class TableLayout {
         }
         Layout best = best(db.getMapProperty("rocksdb.aggregated-table-properties"));
         if (best != chosen) {
-            chosen = trySet(db, best.options) ? best : Layout.PARTITIONED;
+            choose(db, best);
         }
+    }
+
+    private void choose(RocksDB db, Layout layout) throws RocksDBException {
+        chosen = trySet(db, layout.options) ? layout : Layout.PARTITIONED;
     }
 
     private Layout best(Map<String, String> sizes) {
