@@ -67,9 +67,9 @@ final class RocksOptions implements AutoCloseable {
 
     /**
      * Number of keys of an index that share their common beginning. With short numbered keys, an index then has a
-     * quarter of its default size. A longer run saves little more, and a read decodes half of it.
+     * quarter of its default size. More keys save little more, and a read decodes half of them.
      */
-    private static final int INDEX_RUN = 8;
+    private static final int INDEX_RESTART_INTERVAL = 8;
 
     private final Cache blockCache;
     private final BloomFilter bloomFilter = new BloomFilter(10);
@@ -106,7 +106,7 @@ final class RocksOptions implements AutoCloseable {
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(blockCache)
                         .setFilterPolicy(bloomFilter)
-                        .setIndexBlockRestartInterval(INDEX_RUN)
+                        .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL)
                         .setIndexType(IndexType.kTwoLevelIndexSearch)
                         .setPartitionFilters(true) // until TableLayout knows the size of the state
                         .setPinTopLevelIndexAndFilter(true)
