@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Process with a {@link DriverMain}. */
 final class DriverProcess implements AutoCloseable {
-    /** Time after which a request has failed. Hazelcast frees the lock of a failed holder after five minutes. */
-    private static final long TIMEOUT_MINUTES = 10;
+    /** Time after which a request has failed. It exceeds the longest window, which is 5/8 of 30 minutes. */
+    private static final long TIMEOUT_MINUTES = 20;
 
     final Process process;
     private final Path log;

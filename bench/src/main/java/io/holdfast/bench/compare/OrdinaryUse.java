@@ -94,11 +94,11 @@ final class OrdinaryUse {
         if (clients < 1
                 || clients > 1_000
                 || seconds < 1
-                || seconds > 600
+                || seconds > 1_800
                 || curveSeconds < 0
                 || curveSeconds > 3_600) {
             throw new ParameterException(
-                    command, "Use 1 to 1000 clients, a time of 1 to 600 s, and a curve of 0 to 3600 s.");
+                    command, "Use 1 to 1000 clients, a time of 1 to 1800 s, and a curve of 0 to 3600 s.");
         }
     }
 

@@ -29,7 +29,7 @@ class OrdinaryUseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--systems redis, [redis]", "--time 0, 1 to 600 s", "--loads keys --peers etcd, --systems"})
+    @CsvSource({"--systems redis, [redis]", "--time 0, 1 to 1800 s", "--loads keys --peers etcd, --systems"})
     void wrongOptions_areRefused(String line, String message) {
         assertThatThrownBy(parse(line)::call)
                 .isInstanceOf(CommandLine.ParameterException.class)
