@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.Options;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -99,6 +100,7 @@ public final class RocksStore implements Store {
 
     @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
+        stopCounters();
         ReadOptions how = ++someReads % READS_PER_FILL == 0 ? someOptions : someUncached;
         try {
             List<byte[]> values =
@@ -112,6 +114,13 @@ public final class RocksStore implements Store {
             return found;
         } catch (RocksDBException e) {
             throw new StoreException("cannot read the store: " + e.getMessage(), e);
+        }
+    }
+
+    /** Turns off RocksDB's counters for this thread. Nothing reads them, and they count each comparison of keys. */
+    private void stopCounters() {
+        if (RocksDB.rocksdbVersion().getMajor() >= 9) { // the host of an embedded node may bring an older one
+            db.setPerfLevel(PerfLevel.DISABLE);
         }
     }
 
@@ -145,6 +154,7 @@ public final class RocksStore implements Store {
 
     @Override
     public void write(List<Change> changes) {
+        stopCounters();
         try (WriteBatch batch = WriteBatches.of(ChangeOrder.sorted(changes))) {
             layout.prepare(db, changes);
             db.write(writeOptions, batch);

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class RocksStoreTest extends StoreContract {
     private static final LogItem OPEN = LogItem.newBuilder()
@@ -98,6 +101,21 @@ class RocksStoreTest extends StoreContract {
             long before = cold.statistics().memoryBytes();
             assertThat(cold.getSome(keys)).hasSize(200);
             assertThat(cold.statistics().memoryBytes() - before).isGreaterThan(200 * 4_000);
+        }
+    }
+
+    @Test
+    void writeAndGetSome_turnOffTheCountersOfTheirThread() throws RocksDBException {
+        Key key = Key.of((byte) 1, 1);
+        try (Store counted = newOther();
+                RocksDB other = RocksDB.open(folder.resolve("other").toString())) {
+            other.setPerfLevel(PerfLevel.ENABLE_COUNT);
+            counted.write(List.of(new Store.Change(key.bytes(), new byte[1])));
+            assertThat(other.getPerfLevel()).isEqualTo(PerfLevel.DISABLE);
+
+            other.setPerfLevel(PerfLevel.ENABLE_COUNT);
+            assertThat(counted.getSome(List.of(key))).hasSize(1);
+            assertThat(other.getPerfLevel()).isEqualTo(PerfLevel.DISABLE);
         }
     }
 
