@@ -44,6 +44,9 @@ final class FilteredStore extends WatchedStore {
     /** The filter. Each key has four bits in one word. */
     private ByteBuffer words = ByteBuffer.allocate(0);
 
+    /** True if the last {@link #getSome} found all keys. The filter would then probably remove none from the next. */
+    private boolean hadAll;
+
     private boolean isComplete;
     private volatile long scanCost;
     private volatile @Nullable Thread filling;
@@ -75,8 +78,12 @@ final class FilteredStore extends WatchedStore {
 
     @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
-        List<Key> likely = keys.stream().filter(key -> !isAbsent(key.bytes())).toList();
-        return likely.isEmpty() ? Map.of() : super.getSome(likely);
+        List<Key> likely = hadAll
+                ? keys
+                : keys.stream().filter(key -> !isAbsent(key.bytes())).toList();
+        Map<Key, byte[]> found = likely.isEmpty() ? Map.of() : super.getSome(likely);
+        hadAll = found.size() == keys.size();
+        return found;
     }
 
     /** Returns true only if the store certainly lacks the key. */

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.holdfast.server.metrics.WaitTracker;
+import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.Store;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -65,6 +68,32 @@ class FilteredStoreTest {
             assertThat(IntStream.range(0, STORED))
                     .noneMatch(i -> store.isAbsent(key(1, i)) || store.isAbsent(key(2, i)));
         }
+    }
+
+    @Test
+    void getSome_skipsTheFilter_onlyAfterItFoundAllKeys() {
+        WaitTracker waits = new WaitTracker(System::nanoTime);
+        List<Integer> passed = new ArrayList<>();
+        Store below = new WatchedStore(RocksStore.open(folder), waits) {
+            @Override
+            public Map<Key, byte[]> getSome(List<Key> keys) {
+                passed.add(keys.size());
+                return super.getSome(keys);
+            }
+        };
+        Key stored = Key.ofBytes(key(1, 0));
+        Key missing = Key.ofBytes(key(1, 1));
+        below.write(List.of(new Store.Change(stored.bytes(), new byte[1])));
+        try (FilteredStore store = new FilteredStore(below, waits, FilteredStore.memory(64))) {
+            IntStream.range(0, FilteredStore.MIN_MISSES).forEach(i -> store.get(missing.bytes()));
+            await().until(() -> store.isAbsent(missing.bytes()));
+
+            List<Key> both = List.of(stored, missing);
+            for (List<Key> keys : List.of(both, List.of(stored), both, both)) {
+                assertThat(store.getSome(keys)).containsOnlyKeys(stored);
+            }
+        }
+        assertThat(passed).containsExactly(1, 1, 2, 1);
     }
 
     @Test
