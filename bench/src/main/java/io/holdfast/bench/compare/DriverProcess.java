@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Process with a {@link DriverMain}. */
 final class DriverProcess implements AutoCloseable {
-    /** Time after which a request has failed. It exceeds the longest window, which is 5/8 of 30 minutes. */
+    /**
+     * Time after which a request has failed. The longest window of {@link OrdinaryUse} has 19 minutes, and Hazelcast
+     * frees the lock of a failed holder after five.
+     */
     private static final long TIMEOUT_MINUTES = 20;
 
     final Process process;

@@ -44,7 +44,10 @@ final class FilteredStore extends WatchedStore {
     /** The filter. Each key has four bits in one word. */
     private ByteBuffer words = ByteBuffer.allocate(0);
 
-    /** True if the last {@link #getSome} found all keys. The filter would then probably remove none from the next. */
+    /**
+     * True if the last {@link #getSome} found all its keys. The next call then skips the filter, which would probably
+     * reject no key. Only the applying thread uses this field.
+     */
     private boolean hadAll;
 
     private boolean isComplete;
