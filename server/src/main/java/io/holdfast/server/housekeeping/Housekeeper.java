@@ -33,7 +33,8 @@ public final class Housekeeper implements AutoCloseable {
     private final StallWatch stallWatch;
     private final Ticker stalls;
     private final Ticker compactions;
-    private final ScheduledExecutorService disks;
+    private final Ticker disks;
+    private final int maxVersion;
 
     public Housekeeper(
             NodeConfig config,
@@ -66,17 +67,21 @@ public final class Housekeeper implements AutoCloseable {
         this.probes = new Ticker("probes-" + config.self().name(), probe::tick);
         this.stallWatch = stallWatch;
         this.stalls = new Ticker("stalls-" + config.self().name(), stallWatch::tick);
-        this.disks = NodeThreads.scheduler("disks-" + config.self().name());
+        this.disks = new Ticker("disks-" + config.self().name(), () -> {
+            safely(this::watchOthers).run(); // a ticker would repeat a failure at once
+            return DISKS_MILLIS;
+        });
+        this.maxVersion = config.maxVersion();
+        raft.roomReports().attach(() -> !disk.isLow(), disks::shortenPause);
         gateway.streams().afterEachEntry(this::watchTimers);
         gateway.streams().afterEachHello(ticks::shortenPause);
         ticks.start();
         probes.start();
         stalls.start();
         compactions.start();
+        disks.start();
         ScheduledFuture<?> unused = slowTicks.scheduleWithFixedDelay(
                 safely(this::slowTick), SLOW_TICK_MILLIS, SLOW_TICK_MILLIS, TimeUnit.MILLISECONDS);
-
-        unused = disks.scheduleWithFixedDelay(safely(this::watchOthers), 0, DISKS_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the milliseconds until the next tick. */
@@ -125,8 +130,10 @@ public final class Housekeeper implements AutoCloseable {
         if (gateway.leaderTerm() == null) {
             memberDisks.clear();
             watchdog.checkMembership();
+        } else if (raft.followersHaveRoom() && gateway.leadership().version() >= maxVersion) {
+            memberDisks.refreshRarely();
         } else {
-            memberDisks.refresh();
+            memberDisks.refresh(); // the answers also have the versions
         }
     }
 
@@ -148,6 +155,6 @@ public final class Housekeeper implements AutoCloseable {
         probes.close();
         stalls.close();
         compactions.close();
-        disks.shutdownNow();
+        disks.close();
     }
 }

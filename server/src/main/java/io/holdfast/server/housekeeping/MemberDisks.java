@@ -37,6 +37,8 @@ public final class MemberDisks {
 
     private volatile Optional<LowDisk> lowest = Optional.empty();
 
+    private long refreshedAt;
+
     private record Report(boolean low, boolean veryLow, long at) {}
 
     /**
@@ -49,10 +51,22 @@ public final class MemberDisks {
         this.own = own;
         this.others = others;
         this.nanos = nanos;
+        this.refreshedAt = nanos.getAsLong() - KEPT_NANOS;
+    }
+
+    /**
+     * Refreshes the reports while all members are known to have room. That is needed only to end a report of a low
+     * disk, and every 30 seconds to keep the connections to the members open.
+     */
+    void refreshRarely() {
+        if (!low.isEmpty() || nanos.getAsLong() - refreshedAt >= KEPT_NANOS) {
+            refresh();
+        }
     }
 
     /** Requests the reports of the other members once. Blocks until each has answered or its deadline has passed. */
     void refresh() {
+        refreshedAt = nanos.getAsLong();
         for (Identity identity : others.get()) {
             if (identity.getState() == NodeState.MEMBER) {
                 reports.put(

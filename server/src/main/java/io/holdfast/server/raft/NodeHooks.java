@@ -32,6 +32,7 @@ record NodeHooks(
         SnapshotInstallRecovery installs,
         FollowerTracker followers,
         PeerReports reports,
+        RoomReports room,
         ApplyMetrics metrics,
         Elections elections,
         CandidateTimeout timeout,
@@ -57,6 +58,7 @@ record NodeHooks(
                 state.snapshots.folder.installs,
                 state.leaderEvent().followers,
                 new PeerReports(),
+                new RoomReports(System::nanoTime),
                 metrics,
                 elections,
                 new CandidateTimeout(RaftSettings.of(config, group.storage()), elections::extraNanos),
@@ -174,6 +176,16 @@ record NodeHooks(
     @Override
     public void followerReported(RaftPeerId follower, long term, long nanos) {
         reports.followerReported(follower, term, nanos);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return room.hasOwnRoom();
+    }
+
+    @Override
+    public void roomReported(RaftPeerId follower, boolean hasRoom) {
+        room.reported(follower, hasRoom);
     }
 
     @Override

@@ -144,6 +144,15 @@ public final class RaftNode implements AutoCloseable {
         return staleness;
     }
 
+    public RoomReports roomReports() {
+        return hooks.room();
+    }
+
+    /** Returns whether all other members have just reported to this node that their disks are not low. */
+    public boolean followersHaveRoom() {
+        return hooks.room().haveRoom(SocketRpc.otherVoters(division));
+    }
+
     /** Returns the state of the group that this node knows. */
     public DivisionInfo info() {
         return division.getInfo();

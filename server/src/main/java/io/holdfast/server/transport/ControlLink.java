@@ -32,12 +32,16 @@ final class ControlLink {
      */
     private static final double HEARTBEAT = 0.55;
 
-    /** Time without a request after which the link is tested, so that a round finds a working connection. */
+    /**
+     * Time without a request after which the link is probed, so that a round finds a working connection. The reply also
+     * says whether the follower's disk has room.
+     */
     private static final long IDLE_NANOS = NetworkDelay.PERIOD_NANOS;
 
     private static final long PAUSE_MILLIS = 50;
 
     private final Replicator replicator;
+    private final TransportHooks hooks;
     private final PeerLink link;
     private final PeerLink entriesLink;
     private final LeadershipRounds rounds;
@@ -49,9 +53,15 @@ final class ControlLink {
     private long usedAt = System.nanoTime() - IDLE_NANOS;
 
     ControlLink(
-            Replicator replicator, PeerLink link, PeerLink entriesLink, LeadershipRounds rounds, NetworkDelay delay) {
+            Replicator replicator,
+            TransportHooks hooks,
+            PeerLink link,
+            PeerLink entriesLink,
+            LeadershipRounds rounds,
+            NetworkDelay delay) {
         RaftServer.Division server = replicator.getServer();
         this.replicator = replicator;
+        this.hooks = hooks;
         this.link = link;
         this.entriesLink = entriesLink;
         this.rounds = rounds;
@@ -116,14 +126,15 @@ final class ControlLink {
             heartbeat(round);
         } else if (round != null || now - usedAt >= IDLE_NANOS) {
             usedAt = now;
-            long term = TermIndexProto.parseFrom(link.call(FrameType.TERM, termRequest, timeoutMillis))
-                    .getTerm();
+            TermIndexProto reply = TermIndexProto.parseFrom(link.call(FrameType.TERM, termRequest, timeoutMillis));
             delay.probed(System.nanoTime() - now);
-            if (round != null && !round.reply(replicator.getFollowerId(), term)) {
-                replicator.onFollowerTerm(term);
+            if (round != null && !round.reply(replicator.getFollowerId(), reply.getTerm())) {
+                replicator.onFollowerTerm(reply.getTerm());
             }
+            hooks.roomReported(replicator.getFollowerId(), reply.getIndex() == FrameType.HAS_ROOM);
         } else {
-            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(heartbeatMillis));
+            long untilProbe = IDLE_NANOS - (now - usedAt);
+            LockSupport.parkNanos(this, Math.min(TimeUnit.MILLISECONDS.toNanos(heartbeatMillis), untilProbe));
         }
     }
 

@@ -14,8 +14,11 @@ enum FrameType {
     SNAPSHOT(3),
     VOTE(4),
     START_ELECTION(5),
-    /** Request for the current term of the receiver. */
+    /** Request for the current term of the receiver, and for {@link #HAS_ROOM}. */
     TERM(6);
+
+    /** Index in the reply to {@link #TERM} if the disk of the receiver is not low. Earlier releases always send 0. */
+    static final long HAS_ROOM = 1;
 
     private static final List<FrameType> ALL = List.of(values());
 

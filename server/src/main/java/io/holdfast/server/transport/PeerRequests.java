@@ -218,6 +218,7 @@ final class PeerRequests implements PeerServer.Handler {
     private TermIndexProto term(RaftRpcRequestProto request) throws IOException {
         return TermIndexProto.newBuilder()
                 .setTerm(receiver(request).getInfo().getCurrentTerm())
+                .setIndex(hooks.hasRoom() ? FrameType.HAS_ROOM : 0)
                 .build();
     }
 }

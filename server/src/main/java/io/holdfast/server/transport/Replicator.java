@@ -92,7 +92,7 @@ final class Replicator extends LogAppenderBase {
 
         this.hooks = hooks;
         this.link = link;
-        this.control = new ControlLink(this, controlLink, link, rounds, delay);
+        this.control = new ControlLink(this, hooks, controlLink, link, rounds, delay);
         this.roundTrips = hooks.roundTrips(follower.getId());
         this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(server.properties().minRpcTimeoutMs() / 2);
         this.timeoutMillis = 2 * electionMax;

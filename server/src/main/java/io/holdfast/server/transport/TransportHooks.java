@@ -80,6 +80,14 @@ public interface TransportHooks {
     /** Reports that a follower was in a term at a {@link System#nanoTime} of this node, or later. */
     void followerReported(RaftPeerId follower, long term, long nanos);
 
+    /** Returns whether this node knows that its disk is not low. It does not block. */
+    default boolean hasRoom() {
+        return false;
+    }
+
+    /** Reports the result of {@link #hasRoom} on a follower. It does not block. */
+    default void roomReported(RaftPeerId follower, boolean hasRoom) {}
+
     /**
      * Reports that this node begins to send the snapshot with an index.
      *

@@ -119,6 +119,25 @@ class MemberDisksTest {
     }
 
     @Test
+    void rareRefresh_asksAfter30Seconds_andWhileADiskIsLow() {
+        MemberDisks disks = disks(false);
+        disks.refresh();
+        answers(answer("n3", true));
+
+        now += TimeUnit.SECONDS.toNanos(30) - 1;
+        disks.refreshRarely();
+        assertThat(disks.lowNodes()).isEmpty();
+
+        now++;
+        disks.refreshRarely();
+        assertThat(disks.lowNodes()).containsExactly("n3");
+
+        answers(answer("n3", false));
+        disks.refreshRarely();
+        assertThat(disks.lowNodes()).isEmpty();
+    }
+
+    @Test
     void nodeThatIsNoMember_doesNotCount() {
         MemberDisks disks = disks(false);
         answers(answer("n3", true));

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -130,6 +131,22 @@ class RaftGroupTest {
         assertThatThrownBy(deposed.confirm(batch())::join).isInstanceOf(CompletionException.class);
 
         assertThat(reads).hasValue(0);
+    }
+
+    @Test
+    void probes_tellTheLeaderWhetherTheFollowersHaveRoom() {
+        RaftNode leading = nodes.get(leader);
+        AtomicBoolean hasRoom = new AtomicBoolean(true);
+        AtomicInteger losses = new AtomicInteger();
+        leading.roomReports().attach(() -> false, losses::incrementAndGet);
+        followers().get(0).roomReports().attach(() -> true, () -> {});
+        followers().get(1).roomReports().attach(hasRoom::get, () -> {});
+        eventually("both have room", PATIENCE, leading::followersHaveRoom);
+
+        hasRoom.set(false);
+
+        eventually("the leader is woken", PATIENCE, () -> losses.get() == 1);
+        assertThat(leading.followersHaveRoom()).isFalse();
     }
 
     @Test

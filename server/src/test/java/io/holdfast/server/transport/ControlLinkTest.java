@@ -165,7 +165,8 @@ class ControlLinkTest {
                 PeerLink blocked =
                         ScriptedGroup.linkTo(new Endpoint(ScriptedGroup.ANY_PORT.host(), frozen.getLocalPort()));
                 PeerLink link = ScriptedGroup.linkTo(group.n3.control.address())) {
-            new ControlLink(group.n3.replicator, link, blocked, new LeadershipRounds(), group.n3.delay).start();
+            new ControlLink(group.n3.replicator, group.hooks, link, blocked, new LeadershipRounds(), group.n3.delay)
+                    .start();
             BytesValue large = BytesValue.of(ByteString.copyFrom(new byte[20 << 20]));
 
             assertThatThrownBy(() -> blocked.call(FrameType.APPEND, large, 1)).isInstanceOf(SocketException.class);
