@@ -131,7 +131,7 @@ public final class Housekeeper implements AutoCloseable {
             memberDisks.clear();
             watchdog.checkMembership();
         } else if (raft.followersHaveRoom() && gateway.leadership().version() >= maxVersion) {
-            memberDisks.refreshRarely();
+            memberDisks.refreshRarely(raft.peers().size() - 1);
         } else {
             memberDisks.refresh(); // the answers also have the versions
         }

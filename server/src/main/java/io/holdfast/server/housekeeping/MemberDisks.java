@@ -38,6 +38,7 @@ public final class MemberDisks {
     private volatile Optional<LowDisk> lowest = Optional.empty();
 
     private long refreshedAt;
+    private int answered;
 
     private record Report(boolean low, boolean veryLow, long at) {}
 
@@ -51,15 +52,17 @@ public final class MemberDisks {
         this.own = own;
         this.others = others;
         this.nanos = nanos;
-        this.refreshedAt = nanos.getAsLong() - KEPT_NANOS;
+        this.refreshedAt = nanos.getAsLong();
     }
 
     /**
-     * Refreshes the reports while all members are known to have room. That is needed only to end a report of a low
-     * disk, and every 30 seconds to keep the connections to the members open.
+     * Refreshes only if a disk was low or an answer was missing, or after 30 seconds. So the connections to the members
+     * stay usable. The caller must know that all members have room.
+     *
+     * @param members the number of other members
      */
-    void refreshRarely() {
-        if (!low.isEmpty() || nanos.getAsLong() - refreshedAt >= KEPT_NANOS) {
+    void refreshRarely(int members) {
+        if (!low.isEmpty() || answered < members || nanos.getAsLong() - refreshedAt >= KEPT_NANOS) {
             refresh();
         }
     }
@@ -67,7 +70,9 @@ public final class MemberDisks {
     /** Requests the reports of the other members once. Blocks until each has answered or its deadline has passed. */
     void refresh() {
         refreshedAt = nanos.getAsLong();
-        for (Identity identity : others.get()) {
+        List<Identity> answers = others.get();
+        answered = answers.size();
+        for (Identity identity : answers) {
             if (identity.getState() == NodeState.MEMBER) {
                 reports.put(
                         identity.getNode(),

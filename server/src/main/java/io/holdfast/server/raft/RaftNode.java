@@ -148,7 +148,7 @@ public final class RaftNode implements AutoCloseable {
         return hooks.room();
     }
 
-    /** Returns whether all other members have just reported to this node that their disks are not low. */
+    /** Returns whether all other voters have just reported to this node that their disks are not low. */
     public boolean followersHaveRoom() {
         return hooks.room().haveRoom(SocketRpc.otherVoters(division));
     }

@@ -30,7 +30,7 @@ public final class RoomReports {
      * Begins the reports of this node. Neither argument may block, because the transport calls them.
      *
      * @param ownRoom returns whether the disk of this node has room
-     * @param onLoss runs on the leader when a follower that had room reports none
+     * @param onLoss runs on the leader when a follower that had room reports none, or fails to reply
      */
     public void attach(BooleanSupplier ownRoom, Runnable onLoss) {
         this.onLoss = onLoss;

@@ -107,6 +107,7 @@ final class ControlLink {
             step();
         } catch (IOException | RuntimeException e) {
             LOG.debug("request failed follower={} cause={}", replicator.getFollowerId(), e.toString());
+            hooks.roomReported(replicator.getFollowerId(), false);
             Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(PAUSE_MILLIS));
         }
     }

@@ -85,7 +85,7 @@ public interface TransportHooks {
         return false;
     }
 
-    /** Reports the result of {@link #hasRoom} on a follower. It does not block. */
+    /** Reports the result of {@link #hasRoom} on a follower; false if a request has failed. It does not block. */
     default void roomReported(RaftPeerId follower, boolean hasRoom) {}
 
     /**

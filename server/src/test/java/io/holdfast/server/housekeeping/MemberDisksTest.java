@@ -121,20 +121,33 @@ class MemberDisksTest {
     @Test
     void rareRefresh_asksAfter30Seconds_andWhileADiskIsLow() {
         MemberDisks disks = disks(false);
+        answers(answer("n3", false));
         disks.refresh();
         answers(answer("n3", true));
 
         now += TimeUnit.SECONDS.toNanos(30) - 1;
-        disks.refreshRarely();
+        disks.refreshRarely(1);
         assertThat(disks.lowNodes()).isEmpty();
 
         now++;
-        disks.refreshRarely();
+        disks.refreshRarely(1);
         assertThat(disks.lowNodes()).containsExactly("n3");
 
         answers(answer("n3", false));
-        disks.refreshRarely();
+        disks.refreshRarely(1);
         assertThat(disks.lowNodes()).isEmpty();
+    }
+
+    @Test
+    void rareRefresh_asksAgain_afterAMissingAnswer() {
+        MemberDisks disks = disks(false);
+        answers(answer("n2", false));
+        disks.refresh();
+        answers(answer("n2", false), answer("n3", true));
+
+        disks.refreshRarely(2);
+
+        assertThat(disks.lowNodes()).containsExactly("n3");
     }
 
     @Test

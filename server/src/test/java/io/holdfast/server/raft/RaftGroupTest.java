@@ -134,7 +134,7 @@ class RaftGroupTest {
     }
 
     @Test
-    void probes_tellTheLeaderWhetherTheFollowersHaveRoom() {
+    void probes_tellTheLeaderWhetherTheFollowersHaveRoom() throws IOException {
         RaftNode leading = nodes.get(leader);
         AtomicBoolean hasRoom = new AtomicBoolean(true);
         AtomicInteger losses = new AtomicInteger();
@@ -143,10 +143,16 @@ class RaftGroupTest {
         followers().get(1).roomReports().attach(hasRoom::get, () -> {});
         eventually("both have room", PATIENCE, leading::followersHaveRoom);
 
+        int before = losses.get();
         hasRoom.set(false);
-
-        eventually("the leader is woken", PATIENCE, () -> losses.get() == 1);
+        eventually("a low disk wakes the leader", PATIENCE, () -> losses.get() > before);
         assertThat(leading.followersHaveRoom()).isFalse();
+
+        hasRoom.set(true);
+        eventually("both have room again", PATIENCE, leading::followersHaveRoom);
+        int later = losses.get();
+        followers().get(0).server().getServerRpc().close();
+        eventually("a failed request wakes the leader", PATIENCE, () -> losses.get() > later);
     }
 
     @Test
