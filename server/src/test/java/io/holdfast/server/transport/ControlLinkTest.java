@@ -135,6 +135,18 @@ class ControlLinkTest {
     }
 
     @Test
+    void idleLink_isProbedAgainBeforeTheNextHeartbeat_andAFailedProbeReportsNoRoom() throws Exception {
+        lead().reply(TermIndexProto.newBuilder().setTerm(1).setIndex(FrameType.HAS_ROOM));
+        Request second = nextForTerm();
+        assertThat(group.hooks.hasRoom).containsEntry(group.n2.peer.getId(), true);
+
+        second.fail();
+
+        nextForTerm();
+        assertThat(group.hooks.hasRoom).containsEntry(group.n2.peer.getId(), false);
+    }
+
+    @Test
     void laterTermInARound_failsIt_andEndsTheLeadership() throws Exception {
         Request earlier = lead();
         CompletableFuture<Void> round = round();

@@ -22,6 +22,9 @@ final class ScriptedHooks implements TransportHooks {
     /** Times of the reports of terms, by follower. */
     final Map<RaftPeerId, Long> reportedAt = new ConcurrentHashMap<>();
 
+    /** Latest reports of room on the disks, by follower. */
+    final Map<RaftPeerId, Boolean> hasRoom = new ConcurrentHashMap<>();
+
     volatile BooleanSupplier isChecking;
 
     /** Time since a majority confirmed the leader; negative if none has. */
@@ -69,6 +72,11 @@ final class ScriptedHooks implements TransportHooks {
     @Override
     public void followerReported(RaftPeerId follower, long term, long nanos) {
         reportedAt.put(follower, nanos);
+    }
+
+    @Override
+    public void roomReported(RaftPeerId follower, boolean room) {
+        hasRoom.put(follower, room);
     }
 
     @Override
