@@ -174,7 +174,7 @@ public final class Chaos implements Callable<Integer> {
                         + "many objects, are frozen, slow or greedy. No node may stop, no bystander may lose "
                         + "its session, the leader must apply entries all the time, and the heap must stay "
                         + "bounded. Then all nodes are killed, and apply their logs again with the same heap.",
-                "Needs about 4 GiB of memory and of disk space. After a violation, the data folders " + "are kept."
+                "Needs about 4 GiB of memory, and over 16 GiB of disk. After a violation, the data folders are kept."
             },
             mixinStandardHelpOptions = true)
     int heap(
