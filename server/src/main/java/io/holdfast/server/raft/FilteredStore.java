@@ -2,7 +2,6 @@
 package io.holdfast.server.raft;
 
 import com.google.common.base.Suppliers;
-import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.server.threads.NodeThreads;
@@ -11,6 +10,7 @@ import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
 import io.holdfast.statemachine.store.StoreReader;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +50,10 @@ final class FilteredStore extends WatchedStore {
      */
     private boolean hadAll;
 
+    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private int touched;
+
     private boolean isComplete;
     private volatile long scanCost;
     private volatile @Nullable Thread filling;
@@ -69,29 +73,46 @@ final class FilteredStore extends WatchedStore {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
+        return find(Key.ofBytes(key));
+    }
+
+    @Override
+    public byte @Nullable [] find(Key key) {
         if (isAbsent(key)) {
             return null;
         }
-        byte[] value = super.get(key);
+        byte[] value = super.get(key.bytes());
         if (value == null) {
-            missed(table(key));
+            missed(key.table());
         }
         return value;
     }
 
     @Override
+    public synchronized void prefetch(List<Key> keys) {
+        if (isComplete) {
+            int[] offsets = new int[keys.size()];
+            Arrays.setAll(offsets, i -> offset(hash(keys.get(i))));
+            int sum = 0;
+            for (int at : offsets) {
+                sum += words.get(at);
+            }
+            touched = sum;
+        }
+    }
+
+    @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
-        List<Key> likely = hadAll
-                ? keys
-                : keys.stream().filter(key -> !isAbsent(key.bytes())).toList();
+        List<Key> likely =
+                hadAll ? keys : keys.stream().filter(key -> !isAbsent(key)).toList();
         Map<Key, byte[]> found = likely.isEmpty() ? Map.of() : super.getSome(likely);
         hadAll = found.size() == keys.size();
         return found;
     }
 
     /** Returns true only if the store certainly lacks the key. */
-    synchronized boolean isAbsent(byte[] key) {
-        if (!isComplete || !tables.get(table(key))) {
+    synchronized boolean isAbsent(Key key) {
+        if (!isComplete || !tables.get(key.table())) {
             return false;
         }
         long hash = hash(key);
@@ -105,9 +126,8 @@ final class FilteredStore extends WatchedStore {
             long[] hashes = new long[changes.size()];
             int count = 0;
             for (Change change : changes) {
-                byte[] key = change.key();
-                if (tables.get(table(key))) {
-                    hashes[count++] = hash(key);
+                if (tables.get(change.key.table())) {
+                    hashes[count++] = hash(change.key);
                 }
             }
             for (int i = 0; i < count; i++) { // in a loop of their own, the cache misses overlap
@@ -118,7 +138,7 @@ final class FilteredStore extends WatchedStore {
     }
 
     private synchronized void add(byte[] key) {
-        add(hash(key));
+        add(hash(Key.ofBytes(key)));
     }
 
     private void add(long hash) {
@@ -171,13 +191,10 @@ final class FilteredStore extends WatchedStore {
         return unwatched.snapshot();
     }
 
-    /** Returns the number of a key's table, which is at most 127. */
-    private static int table(byte[] key) {
-        return key[0];
-    }
-
-    private static long hash(byte[] key) {
-        return Hashing.farmHashFingerprint64().hashBytes(key).asLong();
+    /** Spreads the 32 bits that a key has computed already. With ten million keys, 0.2 % of others have the same. */
+    private static long hash(Key key) {
+        long spread = key.hashCode() * Key.SPREAD;
+        return spread ^ spread >>> Integer.SIZE;
     }
 
     private int offset(long hash) {

@@ -10,6 +10,8 @@ import io.holdfast.server.metrics.WaitTracker;
 import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.RocksStore;
 import io.holdfast.statemachine.store.Store;
+import io.holdfast.statemachine.store.Table;
+import io.holdfast.statemachine.store.Tables;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ class FilteredStoreTest {
         Random random = new Random(bytes);
         try (Store store = open(bytes)) {
             for (int next = STORED; next < STORED + 2 * FilteredStore.MIN_MISSES; next++) {
+                store.prefetch(List.of(Key.ofBytes(key(1, next))));
                 assertNull(store.get(key(1, next)));
                 assertNull(store.get(key(2, next)));
                 store.write(List.of(new Store.Change(key(1, next), new byte[1])));
@@ -62,11 +65,29 @@ class FilteredStoreTest {
             IntStream.rangeClosed(1, FilteredStore.MIN_MISSES).forEach(i -> store.get(key(1, -i)));
 
             await().until(() -> IntStream.rangeClosed(1, 1_000)
-                            .filter(i -> store.isAbsent(key(1, -i)))
+                            .filter(i -> store.isAbsent(Key.ofBytes(key(1, -i))))
                             .count()
                     > 980);
             assertThat(IntStream.range(0, STORED))
-                    .noneMatch(i -> store.isAbsent(key(1, i)) || store.isAbsent(key(2, i)));
+                    .noneMatch(i -> store.isAbsent(Key.ofBytes(key(1, i))) || store.isAbsent(Key.ofBytes(key(2, i))));
+        }
+    }
+
+    @Test
+    void keysThatTablesBuild_areFoundAfterAScanOfTheirBytes() {
+        Table<?> table = Tables.SESSIONS;
+        List<Key> keys = new ArrayList<>(List.of(table.key(1), table.key(1, 2), table.key(1, 2, 3)));
+        for (int length = 1; length < 30; length++) {
+            keys.addAll(List.of(table.key("a".repeat(length)), table.key(7, "b".repeat(length))));
+        }
+        Store below = RocksStore.open(folder);
+        keys.forEach(key -> below.write(List.of(new Store.Change(key.bytes(), new byte[1]))));
+        try (FilteredStore store =
+                new FilteredStore(below, new WaitTracker(System::nanoTime), FilteredStore.memory(4 << 10))) {
+            IntStream.range(0, FilteredStore.MIN_MISSES).forEach(i -> store.find(table.key(2)));
+            await().until(() -> store.isAbsent(table.key(2)));
+
+            assertThat(keys).allMatch(key -> store.find(key) != null);
         }
     }
 
@@ -86,7 +107,7 @@ class FilteredStoreTest {
         below.write(List.of(new Store.Change(stored.bytes(), new byte[1])));
         try (FilteredStore store = new FilteredStore(below, waits, FilteredStore.memory(64))) {
             IntStream.range(0, FilteredStore.MIN_MISSES).forEach(i -> store.get(missing.bytes()));
-            await().until(() -> store.isAbsent(missing.bytes()));
+            await().until(() -> store.isAbsent(missing));
 
             List<Key> both = List.of(stored, missing);
             for (List<Key> keys : List.of(both, List.of(stored), both, both)) {
@@ -108,7 +129,7 @@ class FilteredStoreTest {
                 assertNotNull(store.get(key(1, own)));
                 IntStream.range(0, FilteredStore.MIN_MISSES).forEach(i -> store.get(other));
 
-                await().until(() -> store.isAbsent(other));
+                await().until(() -> store.isAbsent(Key.ofBytes(other)));
                 assertNotNull(store.get(key(1, own)));
             }
             assertThat(memory.get()).isSameAs(first).isNotEqualTo(ByteBuffer.allocate(64));

@@ -28,17 +28,22 @@ final class Backlog {
         void apply(LogItem item, long term);
     }
 
+    /** Number of items whose rows are read together. Further items would evict them from the processor's cache. */
+    private static final int ITEMS_READ_AHEAD = 64;
+
     private final EntryContext context;
     private final UsageLedger usage;
+    private final CommandRules rules;
     private final Applier applier;
     private final Deque<Watch> watches = new ArrayDeque<>();
 
     /** Listener with the number of its entry's first item, and the number after the last one. */
     private record Watch(ApplyListener listener, long first, long end) {}
 
-    Backlog(EntryContext context, UsageLedger usage, Applier applier) {
+    Backlog(EntryContext context, UsageLedger usage, CommandRules rules, Applier applier) {
         this.context = context;
         this.usage = usage;
+        this.rules = rules;
         this.applier = applier;
     }
 
@@ -114,9 +119,19 @@ final class Backlog {
         int apply(List<LogItem> items) {
             int applied = 0;
             while (applied < items.size() && mayContinue()) {
+                if (applied % ITEMS_READ_AHEAD == 0) {
+                    readAhead(items, applied);
+                }
                 apply(items.get(applied++), context.term());
             }
             return applied;
+        }
+
+        private void readAhead(List<LogItem> items, int from) {
+            int count = Math.min(ITEMS_READ_AHEAD, items.size() - from);
+            if (context.rows().expectItems(count)) {
+                rules.readAhead(context.rows(), items.subList(from, from + count));
+            }
         }
 
         /** Applies one item of an entry of that term. */

@@ -3,9 +3,10 @@ package io.holdfast.statemachine.core;
 
 import io.holdfast.protocol.v1.Command;
 import io.holdfast.protocol.v1.ReplyOrBuilder;
-import io.holdfast.statemachine.store.Key;
+import io.holdfast.statemachine.log.LogItem;
+import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.View;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** Exceptions that single commands need from the rules of the kernel. False is safe for a new kind. */
 public interface CommandRules {
@@ -22,12 +23,8 @@ public interface CommandRules {
     /** Returns whether a command that was just parked waits for nothing but its own work. */
     boolean waitsAlone(View view, Command parked);
 
-    /**
-     * Returns the key of a row that a command probably reads, and that is often not cached; null if there is none. The
-     * command is not checked yet.
-     */
-    @Nullable
-    Key rowToRead(View view, Command command);
+    /** Names the rows that unchecked items probably read, and that are often not cached, to {@link Rows#readAhead}. */
+    void readAhead(Rows rows, List<LogItem> items);
 
     /** Returns whether a reply grants something that is usable only later. */
     boolean isDelayed(ReplyOrBuilder reply);

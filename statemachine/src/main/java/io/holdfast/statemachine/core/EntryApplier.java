@@ -24,7 +24,6 @@ import io.holdfast.statemachine.log.SessionCommand;
 import io.holdfast.statemachine.log.UserRequest;
 import io.holdfast.statemachine.rows.MetaRow;
 import io.holdfast.statemachine.rows.SessionRow;
-import io.holdfast.statemachine.store.Key;
 import io.holdfast.statemachine.store.Rows;
 import io.holdfast.statemachine.store.Store;
 import io.holdfast.statemachine.store.StoreException;
@@ -33,7 +32,6 @@ import io.holdfast.statemachine.store.Tables;
 import io.holdfast.statemachine.store.UnsupportedTableException;
 import io.holdfast.statemachine.store.View;
 import io.holdfast.statemachine.usage.UsageLedger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -70,7 +68,7 @@ public final class EntryApplier {
     public EntryApplier(Store store, KindRegistry kinds) {
         this.rows = new Rows(store);
         this.context = new ApplyContext(rows, kinds);
-        this.backlog = new Backlog(context, context.usage(), this::apply);
+        this.backlog = new Backlog(context, context.usage(), context.kinds().rules(), this::apply);
         this.migration = new Migration(context);
         this.history = new History(context, context.feeds());
         this.timers = new DueTimers(context);
@@ -178,9 +176,6 @@ public final class EntryApplier {
         context.access().resume();
         context.events().seal();
         context.result().setWorkBeforeItems(rows.work());
-        if (Backlog.length(meta) == 0) {
-            rows.readAhead(() -> rowsToRead(entry));
-        }
         skippedSessions = entry.getSkippedSessionsList();
         backlog.apply(entry, listener);
         removeUnreachable();
@@ -194,17 +189,6 @@ public final class EntryApplier {
         historyState = history.state(meta.getRevision());
         result.setRemaining(Backlog.length(meta), Backlog.length(meta) > 0 || earliestTimer() <= now);
         return result;
-    }
-
-    private List<Key> rowsToRead(LogEntry entry) {
-        List<Key> keys = new ArrayList<>();
-        for (LogItem item : entry.getItemsList()) {
-            Key key = context.kinds().rules().rowToRead(rows, item.getCommand().getCommand());
-            if (key != null) {
-                keys.add(key);
-            }
-        }
-        return keys;
     }
 
     /** Raises the cluster version to that of the entry. The version never decreases. */

@@ -55,6 +55,11 @@ public final class DictKeys {
                 : DictTables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key));
     }
 
+    /** Returns the row key of the dict that an unchecked command names. */
+    public static Key headOf(DictCommand command) {
+        return DictTables.DICTS.key(command.getObject());
+    }
+
     /** Returns the row key of the entry that an unchecked command reads; null unless it names one simple key. */
     public static @Nullable Key entryOf(View view, DictCommand command) {
         Value key = switch (command.getOperationCase()) {
@@ -67,7 +72,7 @@ public final class DictKeys {
         if (!key.hasText() && !key.hasInteger() && !key.hasBinary()) {
             return null;
         }
-        DictRow dict = view.get(DictTables.DICTS, DictTables.DICTS.key(command.getObject()));
+        DictRow dict = view.getOnce(DictTables.DICTS, headOf(command));
         return dict == null ? null : entry(dict, key);
     }
 

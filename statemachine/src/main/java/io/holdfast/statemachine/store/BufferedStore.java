@@ -95,7 +95,7 @@ public final class BufferedStore implements Store {
                 return known;
             }
         }
-        byte[] value = store.get(key.bytes()); // another thread may flush meanwhile, but the buffer lacks this key
+        byte[] value = store.find(key); // another thread may flush meanwhile, but the buffer lacks this key
         if (value != null) {
             synchronized (this) {
                 encoded.add(key, value);
@@ -107,22 +107,39 @@ public final class BufferedStore implements Store {
     @Override
     public byte @Nullable [] findOnce(Key key) {
         Change change = buffered(key);
-        return change != null ? change.value() : store.get(key.bytes());
+        return change != null ? change.value() : store.find(key);
+    }
+
+    @Override
+    public synchronized void prefetch(List<Key> keys) {
+        encoded.prefetch(keys);
+        store.prefetch(keys);
     }
 
     @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
-        List<Key> below;
+        Map<Key, byte[]> rows = new LinkedHashMap<>(2 * keys.size());
+        List<Key> below = new ArrayList<>();
         synchronized (this) {
-            below = keys.stream()
-                    .filter(key -> buffered(key) == null && encoded.get(key) == null)
-                    .toList();
+            for (Key key : keys) {
+                if (buffered(key) != null) {
+                    continue;
+                }
+                byte[] cached = encoded.get(key);
+                if (cached == null) {
+                    below.add(key);
+                } else {
+                    rows.put(key, cached);
+                }
+            }
         }
         Map<Key, byte[]> found = below.isEmpty() ? Map.of() : store.getSome(below);
         synchronized (this) {
+            encoded.prefetch(below);
             found.forEach(encoded::add);
         }
-        return found;
+        rows.putAll(found);
+        return rows;
     }
 
     @Override
@@ -263,7 +280,7 @@ public final class BufferedStore implements Store {
                 failure = e;
                 throw e;
             }
-            changes.forEach(encoded::update);
+            encoded.update(changes);
             buffer = new LinkedHashMap<>(2 * changes.size()); // clear() would take time for the greatest capacity
         }
         Arrays.fill(counts, 0);

@@ -25,6 +25,9 @@ public final class EncodedRows {
      */
     private static final int ROWS_PER_SHARD = 256;
 
+    /** Number of changes whose rows are loaded together. They fit the processor's first cache. */
+    private static final int PREFETCHED_ROWS = 64;
+
     private final List<RowRing> shards = new ArrayList<>();
     private final int count;
     private final int shardBytes;
@@ -35,6 +38,10 @@ public final class EncodedRows {
     private boolean mayGrow = true;
     private long reads;
     private long rows;
+
+    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private int touched;
 
     /** Creates a cache of at most that size, which may be 0. */
     public EncodedRows(long bytes) {
@@ -56,6 +63,24 @@ public final class EncodedRows {
         isRead[key.table()] = true;
         RowRing shard = shardOf(key);
         return shard == null ? null : shard.get(key);
+    }
+
+    /**
+     * Loads rows into the processor's cache, and changes nothing else. A search waits for two reads of the memory, one
+     * after the other. In short loops of their own, the reads for many keys overlap.
+     */
+    void prefetch(List<Key> keys) {
+        int[] hashes = new int[keys.size()];
+        RowRing[] rings = new RowRing[hashes.length];
+        int size = 0;
+        for (Key key : keys) {
+            RowRing shard = isRead[key.table()] ? shardOf(key) : null;
+            if (shard != null) {
+                hashes[size] = key.hashCode();
+                rings[size++] = shard;
+            }
+        }
+        touched = RowRing.prefetch(rings, hashes, size);
     }
 
     /** Adds a row that {@link #get} has not found, and that was read from the store. */
@@ -91,6 +116,19 @@ public final class EncodedRows {
     /** Returns the number of calls of {@link #add}. */
     long reads() {
         return reads;
+    }
+
+    /** Applies changes of the store in their order. */
+    void update(List<Store.Change> changes) {
+        for (int from = 0; from < changes.size(); from += PREFETCHED_ROWS) {
+            List<Store.Change> part = changes.subList(from, Math.min(from + PREFETCHED_ROWS, changes.size()));
+            List<Key> keys = new ArrayList<>(part.size());
+            for (Store.Change change : part) {
+                keys.add(change.key);
+            }
+            prefetch(keys);
+            part.forEach(this::update);
+        }
     }
 
     /** Applies a change of the store. A row that the cache lacks is added if its table had a read. */

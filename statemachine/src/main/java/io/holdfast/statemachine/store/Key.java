@@ -18,7 +18,7 @@ public final class Key implements Comparable<Key> {
     private static final int HEAD_BYTES = 1 + 2 * Long.BYTES;
 
     /** 2^64 divided by the golden ratio, which spreads consecutive numbers (Knuth, TAOCP volume 3, 6.4). */
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+    public static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     // The head of the key, filled with zeros.
     private final byte prefix;
@@ -145,7 +145,7 @@ public final class Key implements Comparable<Key> {
     }
 
     /** Returns the number of the key's table. */
-    int table() {
+    public int table() {
         return prefix & 0xFF;
     }
 

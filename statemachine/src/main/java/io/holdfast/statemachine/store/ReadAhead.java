@@ -1,40 +1,63 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.statemachine.store;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rows that one log entry needs from the store, several at once if their keys are known early. RocksDB then
- * searches each of its indexes and filters once. This never changes a result or a count of work.
+ * Reads the rows that one log entry needs from the store, several at once if their keys are known early. The waits for
+ * the memory then overlap, and RocksDB searches each of its indexes and filters once. This never changes a result or a
+ * count of work.
  */
 final class ReadAhead {
-    /** Number of rows from which one call is worth collecting their keys. */
+    /** Number of rows from which it is worth collecting their keys. */
     static final int LEAST_ROWS = 8;
 
-    /** Collecting the keys costs about as much as it saves if one of this many rows is in no cache. */
+    /** Reading ahead costs about as much as it saves if one of this many rows misses a cache. */
     private static final int ROWS_PER_MISS = 4;
 
     private final StoreReader store;
     private Map<Key, byte[]> ahead = Map.of();
+
+    // Counts of the current entry.
+    private int items;
+    private int searches;
     private int found;
+
     private long uncachedBefore;
-    private boolean isUseful;
+
+    /** True if the last entry with many items has missed the decoded rows often. Smaller entries predict nothing. */
+    private boolean searchesStore;
+
+    /** True if that entry has read many rows from RocksDB. */
+    private boolean missesCaches;
 
     ReadAhead(StoreReader store) {
         this.store = store;
     }
 
-    /** Returns whether the previous entry has read many rows from RocksDB, so that the next one probably does. */
-    boolean isUseful() {
-        return isUseful;
+    /** Forgets the rows of earlier items, and returns whether the next ones probably search the store for many. */
+    boolean expect(int nextItems) {
+        ahead = Map.of();
+        items += nextItems;
+        return nextItems >= LEAST_ROWS && (searchesStore || missesCaches);
     }
 
     /** Reads rows for later calls of {@link #get}. */
     void read(List<Key> keys) {
-        if (keys.size() >= LEAST_ROWS) {
+        if (keys.size() < LEAST_ROWS) {
+            return;
+        }
+        store.prefetch(keys);
+        if (missesCaches) {
+            Map<Key, byte[]> earlier = ahead;
             ahead = store.getSome(keys);
+            if (!earlier.isEmpty()) {
+                ahead = new LinkedHashMap<>(ahead);
+                ahead.putAll(earlier);
+            }
         }
     }
 
@@ -42,6 +65,7 @@ final class ReadAhead {
     byte @Nullable [] get(Key key) {
         byte[] row = ahead.isEmpty() ? null : ahead.get(key);
         row = row != null ? row : store.find(key);
+        searches++;
         found += row == null ? 0 : 1;
         return row;
     }
@@ -50,8 +74,13 @@ final class ReadAhead {
     void endEntry() {
         ahead = Map.of();
         long uncached = store.uncachedReads();
-        isUseful = uncached - uncachedBefore >= Math.max(LEAST_ROWS, found / ROWS_PER_MISS);
+        if (items >= LEAST_ROWS) {
+            searchesStore = searches >= Math.max(LEAST_ROWS, items / ROWS_PER_MISS);
+            missesCaches = uncached - uncachedBefore >= Math.max(LEAST_ROWS, found / ROWS_PER_MISS);
+        }
         uncachedBefore = uncached;
+        items = 0;
+        searches = 0;
         found = 0;
     }
 }

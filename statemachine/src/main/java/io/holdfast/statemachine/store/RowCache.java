@@ -2,9 +2,11 @@
 package io.holdfast.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
@@ -29,6 +31,10 @@ final class RowCache {
     /** Rows whose hashes displace each other in {@link #seen} would otherwise never enter. */
     private static final int MISSES_PER_ADMISSION = 64;
 
+    private static final int FILTER_BYTES_PER_ROW = 8;
+    /** Greatest number in the {@link #filter}. It never falls again, because further rows were not counted. */
+    private static final byte SATURATED = Byte.MAX_VALUE;
+
     /** Latest rows that were loaded and not admitted, by their hashes. A command often reads a row twice. */
     private final @Nullable Visitor[] visitors = new Visitor[64];
     /** Hashes of the keys of earlier visitors. */
@@ -39,6 +45,9 @@ final class RowCache {
     /** Number of rows of each table. Outcomes are rarely here, and a search of the map misses the processor's cache. */
     private final int[] counts = new int[256];
 
+    /** Number of rows for each range of hashes, so that most searches for other rows skip the map. */
+    private final byte[] filter;
+
     private final Map<Key, Entry> rows = new LinkedHashMap<>();
     private final Map<Long, Share> shares = new TreeMap<>();
     private final NavigableSet<Share> bySize =
@@ -47,6 +56,10 @@ final class RowCache {
     private final int maxRows;
     private long weight;
     private long misses;
+
+    /** Keeps the compiler from removing the reads of {@link #missing}. */
+    @SuppressWarnings("UnusedVariable")
+    private int touched;
 
     private record Visitor(Key key, MessageLite row) {}
 
@@ -98,17 +111,34 @@ final class RowCache {
         this.maxRows = maxRows;
         this.maxWeight = maxWeight;
         this.seen = new int[maxRows + 1];
+        this.filter = new byte[FILTER_BYTES_PER_ROW * maxRows + 1];
     }
 
     @Nullable
     MessageLite get(Key key) {
-        Entry entry = counts[key.table()] == 0 ? null : rows.get(key);
+        Entry entry = mayHave(key) ? rows.get(key) : null;
         if (entry == null) {
             Visitor visitor = visitor(key);
             return visitor == null ? heavyRow(key) : visitor.row;
         }
         entry.moveBefore(entry.share);
         return entry.row;
+    }
+
+    /** Returns the keys that {@link #get} does not find. In a loop of their own, the waits for the memory overlap. */
+    List<Key> missing(List<Key> keys) {
+        int sum = 0;
+        for (Key key : keys) {
+            sum += filter[slot(key, filter.length)] + seen[slot(key, seen.length)];
+        }
+        touched = sum;
+        List<Key> missing = new ArrayList<>(keys.size());
+        for (Key key : keys) {
+            if (get(key) == null) {
+                missing.add(key);
+            }
+        }
+        return missing;
     }
 
     /**
@@ -134,7 +164,7 @@ final class RowCache {
     /** Offers a row that was written. It replaces the cached one. */
     void put(Key key, MessageLite row, long rowWeight, long user) {
         removeVisitor(key);
-        if (isAdmittedAtOnce(rowWeight, user) || rows.containsKey(key)) {
+        if (isAdmittedAtOnce(rowWeight, user) || (mayHave(key) && rows.containsKey(key))) {
             add(key, row, rowWeight, user);
         }
     }
@@ -165,9 +195,13 @@ final class RowCache {
 
     void remove(Key key) {
         removeVisitor(key);
-        if (counts[key.table()] > 0) {
+        if (mayHave(key)) {
             forget(rows.remove(key));
         }
+    }
+
+    private boolean mayHave(Key key) {
+        return counts[key.table()] > 0 && filter[slot(key, filter.length)] > 0;
     }
 
     private boolean isTooHeavy(long rowWeight) {
@@ -196,7 +230,7 @@ final class RowCache {
     }
 
     private static int slot(Key key, int slots) {
-        return Math.floorMod(key.hashCode(), slots);
+        return (int) ((Integer.toUnsignedLong(key.hashCode()) * slots) >>> Integer.SIZE);
     }
 
     private void forget(@Nullable Entry entry) {
@@ -211,6 +245,8 @@ final class RowCache {
         bySize.remove(share);
         share.rows += sign;
         counts[entry.key.table()] += sign;
+        int slot = slot(entry.key, filter.length);
+        filter[slot] = filter[slot] == SATURATED ? SATURATED : (byte) (filter[slot] + sign);
         share.weight += sign * entry.weight;
         weight += sign * entry.weight;
         if (share.rows == 0) {

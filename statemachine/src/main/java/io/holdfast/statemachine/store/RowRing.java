@@ -21,7 +21,8 @@ final class RowRing {
     private static final int MAX_ROW_BYTES = 1 << 10;
     private static final int MAX_PAGE_BYTES = 64 << 10;
     private static final int HEADER_BYTES = 2 * Short.BYTES;
-    private static final int BUCKET_BYTES = 64;
+    private static final int LINE_BYTES = 64;
+    private static final int BUCKET_BYTES = LINE_BYTES;
     private static final int BYTES_PER_BUCKET = 6 * BUCKET_BYTES;
     static final int TAG_BITS = 8;
     private static final int TAG = (1 << TAG_BITS) - 1;
@@ -77,7 +78,7 @@ final class RowRing {
         int at = offset(end);
         page.putShort(at, (short) key.length()).put(at + HEADER_BYTES, key.bytes());
         setValue(page, at, key, value);
-        int first = bucket(key);
+        int first = bucket(key.hashCode());
         int oldest = first;
         for (int slot = first; slot < first + BUCKET_BYTES; slot += Long.BYTES) {
             oldest = position(slot) < position(oldest) ? slot : oldest;
@@ -106,6 +107,59 @@ final class RowRing {
         return true;
     }
 
+    /**
+     * Loads rows into the processor's cache, and returns an arbitrary number. A search waits three times for the
+     * memory: for the bucket, the page's object and the row. The waits for many keys overlap only if each has a loop
+     * of its own, with very few instructions.
+     */
+    static int prefetch(RowRing[] rings, int[] hashes, int size) {
+        int[] at = new int[size];
+        for (int i = 0; i < size; i++) {
+            at[i] = rings[i].bucket(hashes[i]);
+        }
+        int sum = 0;
+        for (int i = 0; i < size; i++) {
+            sum += rings[i].index.get(at[i]);
+        }
+        int[] numbers = new int[size];
+        int found = 0;
+        for (int i = 0; i < size; i++) {
+            RowRing ring = rings[i];
+            long position = ring.guess(at[i], hashes[i]);
+            if (position >= 0) {
+                rings[found] = ring;
+                numbers[found] = ring.pageNumber(position);
+                at[found++] = Math.min(ring.offset(position), ring.pageBytes - 1 - 2 * LINE_BYTES);
+            }
+        }
+        ByteBuffer[] pages = new ByteBuffer[found];
+        for (int i = 0; i < found; i++) {
+            pages[i] = rings[i].pages.get(numbers[i]);
+        }
+        for (int line = 0; line < 3; line++) {
+            sum += touch(pages, at, line * LINE_BYTES);
+        }
+        return sum;
+    }
+
+    private static int touch(ByteBuffer[] pages, int[] at, int further) {
+        int sum = 0;
+        for (int i = 0; i < pages.length; i++) {
+            sum += pages[i].get(at[i] + further);
+        }
+        return sum;
+    }
+
+    /** Returns the position that the row with a hash probably has; -1 if there is none. */
+    private long guess(int bucket, int hash) {
+        for (int slot = bucket; slot < bucket + BUCKET_BYTES; slot += Long.BYTES) {
+            if (mayHave(slot, hash)) {
+                return position(slot);
+            }
+        }
+        return -1;
+    }
+
     /** Returns the bytes of a row in the ring. The padding lets most rows stay in place when a number in them grows. */
     private static int room(Key key, int valueBytes) {
         return (HEADER_BYTES + key.length() + valueBytes + Long.BYTES - 1) & -Long.BYTES;
@@ -117,15 +171,17 @@ final class RowRing {
 
     /** Returns the slot of a row; -1 if there is none. */
     private int find(Key key) {
-        int first = bucket(key);
+        int first = bucket(key.hashCode());
         for (int slot = first; slot < first + BUCKET_BYTES; slot += Long.BYTES) {
-            if (((index.getLong(slot) ^ key.hashCode()) & TAG) == 0
-                    && end - position(slot) <= ringBytes
-                    && hasKey(page(position(slot)), offset(position(slot)), key.bytes())) {
+            if (mayHave(slot, key.hashCode()) && hasKey(page(position(slot)), offset(position(slot)), key.bytes())) {
                 return slot;
             }
         }
         return -1;
+    }
+
+    private boolean mayHave(int slot, int hash) {
+        return ((index.getLong(slot) ^ hash) & TAG) == 0 && end - position(slot) <= ringBytes;
     }
 
     private boolean hasKey(ByteBuffer page, int at, byte[] key) {
@@ -134,8 +190,8 @@ final class RowRing {
         return Arrays.equals(storedKey, 0, length, key, 0, key.length);
     }
 
-    private int bucket(Key key) {
-        return BUCKET_BYTES * (int) ((Integer.toUnsignedLong(key.hashCode()) * buckets) >>> Integer.SIZE);
+    private int bucket(int hash) {
+        return BUCKET_BYTES * (int) ((Integer.toUnsignedLong(hash) * buckets) >>> Integer.SIZE);
     }
 
     private long position(int slot) {
@@ -144,11 +200,15 @@ final class RowRing {
 
     /** Returns the page of a position. The positions of new rows skip no page. */
     private ByteBuffer page(long position) {
-        int number = (int) (position % ringBytes) / pageBytes;
+        int number = pageNumber(position);
         if (number == pages.size()) {
             pages.add(ByteBuffer.allocateDirect(pageBytes).order(ByteOrder.nativeOrder()));
         }
         return pages.get(number);
+    }
+
+    private int pageNumber(long position) {
+        return (int) (position % ringBytes) / pageBytes;
     }
 
     private int offset(long position) {

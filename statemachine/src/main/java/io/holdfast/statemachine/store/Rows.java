@@ -165,13 +165,14 @@ public final class Rows implements View {
         return result;
     }
 
-    /** Reads rows for this entry with one call, if the previous entry has read many. This counts no work. */
+    /** Announces the next items of this entry, and returns whether {@link #readAhead} is probably useful for them. */
+    public boolean expectItems(int count) {
+        return ahead.expect(count);
+    }
+
+    /** Reads rows for the announced items together. This counts no work. */
     public void readAhead(Supplier<List<Key>> keys) {
-        if (ahead.isUseful()) {
-            ahead.read(uncounted(keys).stream()
-                    .filter(key -> cache.get(key) == null)
-                    .toList());
-        }
+        ahead.read(cache.missing(uncounted(keys)));
     }
 
     @Override

@@ -21,6 +21,9 @@ public interface StoreReader extends AutoCloseable {
         return find(key);
     }
 
+    /** Announces reads of these keys, so that cached rows move closer to the processor. It reads no file. */
+    default void prefetch(List<Key> keys) {}
+
     /** Returns the values of those keys that are cheaper to read together. A key that is left out may exist. */
     default Map<Key, byte[]> getSome(List<Key> keys) {
         return Map.of();

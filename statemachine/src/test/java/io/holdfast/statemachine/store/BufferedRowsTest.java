@@ -40,7 +40,7 @@ class BufferedRowsTest {
                     seeks.add(Key.ofBytes((byte[]) arguments[0]));
                     return counted(method.invoke(below, arguments));
                 }
-                gets += method.getName().equals("get") ? 1 : 0;
+                gets += method.getName().equals("find") ? 1 : 0;
                 return method.invoke(below, arguments);
             }));
     private final Rows rows = new Rows(buffer);

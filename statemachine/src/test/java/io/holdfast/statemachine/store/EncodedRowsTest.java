@@ -30,6 +30,11 @@ class EncodedRowsTest {
             for (int step = 0; step < 20_000; step++) {
                 byte[] key = Key.of((byte) 1, random.nextInt(30), new byte[random.nextInt(20)])
                         .bytes();
+                List<Key> keys = List.of(Key.ofBytes(key));
+                store.prefetch(keys);
+                if (step % 5 == 0) {
+                    store.getSome(keys).values().forEach(row -> assertArrayEquals(model.get(key), row));
+                }
                 if (random.nextBoolean()) {
                     assertArrayEquals(model.get(key), store.get(key));
                     continue;

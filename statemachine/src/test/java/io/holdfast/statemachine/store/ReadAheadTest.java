@@ -20,12 +20,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadAheadTest {
     private static final int KEYS = 1_500;
+    private static final List<Key> STORED =
+            IntStream.range(0, 2_000).mapToObj(i -> Key.of((byte) 1, i)).toList();
 
     @TempDir
     private Path folder;
@@ -35,10 +40,12 @@ class ReadAheadTest {
     private int readTogether;
     private long sequence;
 
-    @Test
-    void nodeThatReadsAhead_hasTheResultsAndTheWorkOfAnother() {
+    @ParameterizedTest
+    @CsvSource({"2, 0", "2, 16384", "600, 0", "600, 16384"})
+    void nodeThatReadsAhead_hasTheResultsAndTheWorkOfAnother(int dictCount, int shardBytes) {
         MemoryStore plain = new MemoryStore();
-        Store small = new BufferedStore(counted(RocksStore.open(folder)), new StoreMemory(1));
+        EncodedRows encoded = new EncodedRows(shardBytes == 0 ? 0 : 1, shardBytes);
+        Store small = new BufferedStore(counted(RocksStore.open(folder)), new StoreMemory(1), encoded);
         try (Kernel one = new Kernel(plain);
                 Kernel other = new Kernel(small)) {
             LogItem.Builder open = LogItem.newBuilder();
@@ -46,7 +53,8 @@ class ReadAheadTest {
             long session =
                     apply(one, other, entry().addItems(open)).opened().get(0).value();
             List<ObjectId> dicts = new ArrayList<>();
-            for (var parameters : List.of(DictDsl.PARAMETERS, DictDsl.SORTED)) {
+            while (dicts.size() < dictCount) {
+                var parameters = dicts.size() % 2 == 0 ? DictDsl.PARAMETERS : DictDsl.SORTED;
                 LogItem item = item(session, Script.opening("dict " + dicts.size(), parameters));
                 var reply = apply(one, other, entry().addItems(item))
                         .completions()
@@ -58,7 +66,8 @@ class ReadAheadTest {
             for (int i = 0; i < 150; i++) {
                 LogEntry.Builder entry = entry().setWork(i % 20 == 0 ? 500 : 0);
                 for (int items = 0; items < 100; items++) {
-                    entry.addItems(item(session, command(dicts.get(random.nextInt(2)))));
+                    ObjectId dict = dicts.get(random.nextInt(dictCount));
+                    entry.addItems(item(session, command(dict, 2 * KEYS / dictCount)));
                 }
                 apply(one, other, entry);
             }
@@ -69,23 +78,52 @@ class ReadAheadTest {
     }
 
     @Test
-    void rowsFromTheCache_causeNoReadAhead() {
-        Store below = new MemoryStore();
-        List<Key> keys =
-                IntStream.range(0, 2_000).mapToObj(i -> Key.of((byte) 1, i)).toList();
-        below.write(keys.stream()
-                .map(key -> new Store.Change(key.bytes(), new byte[1]))
-                .toList());
-        ReadAhead ahead = new ReadAhead(new BufferedStore(below, new StoreMemory(100, 4 << 20)));
+    void rowsAreReadTogether_untilTheCacheHasThem_andThenOnlyPrefetched() {
+        List<String> calls = new ArrayList<>();
+        ReadAhead ahead = new ReadAhead(observed(filledStore(), (method, result) -> calls.add(method)));
 
-        List<Boolean> isUseful = new ArrayList<>();
-        for (int entry = 0; entry < 3; entry++) {
-            keys.subList(0, entry == 0 ? 2_000 : 1_000).forEach(ahead::get);
+        List<List<String>> callsOfEntries = new ArrayList<>();
+        for (int entry = 0; entry < 4; entry++) {
+            List<Key> keys = STORED.subList(0, entry == 0 ? 2_000 : 1_000);
+            calls.clear();
+            if (ahead.expect(keys.size())) {
+                ahead.read(keys);
+            }
+            callsOfEntries.add(List.copyOf(calls));
+            keys.forEach(ahead::get);
             ahead.endEntry();
-            isUseful.add(ahead.isUseful());
         }
 
-        assertThat(isUseful).as("the cache begins after 512 reads").containsExactly(true, true, false);
+        List<String> both = List.of("prefetch", "getSome");
+        assertThat(callsOfEntries)
+                .as("the cache begins after 512 reads")
+                .containsExactly(List.of(), both, both, List.of("prefetch"));
+    }
+
+    @Test
+    void onlyEntriesWithManyItems_predictTheNextOne() {
+        ReadAhead ahead = new ReadAhead(filledStore());
+        int[][] itemsAndSearches = {{100, 25}, {1, 0}, {100, 24}, {7, 100}, {100, 0}};
+
+        List<Boolean> isUseful = new ArrayList<>();
+        STORED.forEach(ahead::get);
+        STORED.forEach(ahead::get);
+        ahead.endEntry();
+        for (int[] entry : itemsAndSearches) {
+            isUseful.add(ahead.expect(entry[0]));
+            STORED.subList(0, entry[1]).forEach(ahead::get);
+            ahead.endEntry();
+        }
+
+        assertThat(isUseful).containsExactly(false, false, true, false, false);
+    }
+
+    private static Store filledStore() {
+        Store below = new MemoryStore();
+        below.write(STORED.stream()
+                .map(key -> new Store.Change(key.bytes(), new byte[1]))
+                .toList());
+        return new BufferedStore(below, new StoreMemory(100, 4 << 20));
     }
 
     @Test
@@ -101,8 +139,8 @@ class ReadAheadTest {
         }
     }
 
-    private Command.Builder command(ObjectId dict) {
-        Value key = Value.newBuilder().setText("key " + random.nextInt(KEYS)).build();
+    private Command.Builder command(ObjectId dict, int keys) {
+        Value key = Value.newBuilder().setText("key " + random.nextInt(keys)).build();
         Value number = Value.newBuilder().setInteger(random.nextInt(3)).build();
         return switch (random.nextInt(20)) {
             case 0 -> DictDsl.remove(dict, key);
@@ -136,11 +174,17 @@ class ReadAheadTest {
     }
 
     private Store counted(Store store) {
-        Class<?>[] types = {Store.class};
-        return (Store) Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, arguments) -> {
-            Object result = method.invoke(store, arguments);
-            readAlone += method.getName().equals("get") && result != null ? 1 : 0;
+        return observed(store, (method, result) -> {
+            readAlone += method.equals("find") && result != null ? 1 : 0;
             readTogether += result instanceof Map<?, ?> found ? found.size() : 0;
+        });
+    }
+
+    private static Store observed(Store store, BiConsumer<String, Object> observer) {
+        Class<?>[] types = {Store.class};
+        return (Store) Proxy.newProxyInstance(Store.class.getClassLoader(), types, (proxy, method, arguments) -> {
+            Object result = method.invoke(store, arguments);
+            observer.accept(method.getName(), result);
             return result;
         });
     }

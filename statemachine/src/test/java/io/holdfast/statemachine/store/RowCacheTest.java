@@ -45,6 +45,24 @@ class RowCacheTest {
     }
 
     @Test
+    void rowsWithSimilarHashes_areFoundReplacedAndRemoved() {
+        List<Integer> similar = IntStream.iterate(0, i -> i + 1)
+                .filter(i -> key(i).hashCode() >>> 20 == 0)
+                .limit(256)
+                .boxed()
+                .toList();
+        RowCache full = new RowCache(1 << 20, similar.size());
+        similar.forEach(i -> full.put(key(i), row(0), 1, 0));
+
+        for (int i : similar) {
+            full.put(key(i), row(i), 1, 0);
+            assertThat(full.get(key(i))).isEqualTo(row(i));
+            full.remove(key(i));
+            assertThat(full.get(key(i))).isNull();
+        }
+    }
+
+    @Test
     void rowLargerThanTheCache_isNotCached() {
         cache.put(key(1), row(1), ROW_BYTES, 0);
         cache.put(key(2), row(2), 11 * ROW_BYTES, 0);
