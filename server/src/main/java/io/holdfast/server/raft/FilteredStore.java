@@ -45,10 +45,10 @@ final class FilteredStore extends WatchedStore {
     private ByteBuffer words = ByteBuffer.allocate(0);
 
     /**
-     * True if the last {@link #getSome} found all its keys. The next call then skips the filter, which would probably
+     * Tables whose last {@link #getSome} found all its keys. The next call then skips the filter, which would probably
      * reject no key. Only the applying thread uses this field.
      */
-    private boolean hadAll;
+    private final BitSet hadAll = new BitSet();
 
     /** Keeps the compiler from removing the reads of {@link #prefetch}. */
     @SuppressWarnings("UnusedVariable")
@@ -103,10 +103,12 @@ final class FilteredStore extends WatchedStore {
 
     @Override
     public Map<Key, byte[]> getSome(List<Key> keys) {
-        List<Key> likely =
-                hadAll ? keys : keys.stream().filter(key -> !isAbsent(key)).toList();
+        int table = keys.isEmpty() ? 0 : keys.get(0).table();
+        List<Key> likely = hadAll.get(table)
+                ? keys
+                : keys.stream().filter(key -> !isAbsent(key)).toList();
         Map<Key, byte[]> found = likely.isEmpty() ? Map.of() : super.getSome(likely);
-        hadAll = found.size() == keys.size();
+        hadAll.set(table, found.size() == keys.size());
         return found;
     }
 
@@ -191,7 +193,7 @@ final class FilteredStore extends WatchedStore {
         return unwatched.snapshot();
     }
 
-    /** Spreads the 32 bits that a key has computed already. With ten million keys, 0.2 % of others have the same. */
+    /** Spreads a key's own hash. With ten million stored keys, 0.2 % of the missing ones have the hash of one. */
     private static long hash(Key key) {
         long spread = key.hashCode() * Key.SPREAD;
         return spread ^ spread >>> Integer.SIZE;

@@ -92,7 +92,7 @@ class FilteredStoreTest {
     }
 
     @Test
-    void getSome_skipsTheFilter_onlyAfterItFoundAllKeys() {
+    void getSome_skipsTheFilter_onlyAfterItFoundAllKeysOfTheTable() {
         WaitTracker waits = new WaitTracker(System::nanoTime);
         List<Integer> passed = new ArrayList<>();
         Store below = new WatchedStore(RocksStore.open(folder), waits) {
@@ -113,8 +113,11 @@ class FilteredStoreTest {
             for (List<Key> keys : List.of(both, List.of(stored), both, both)) {
                 assertThat(store.getSome(keys)).containsOnlyKeys(stored);
             }
+            below.write(List.of(new Store.Change(key(2, 0), new byte[1])));
+            assertThat(store.getSome(List.of(Key.ofBytes(key(2, 0))))).hasSize(1);
+            assertThat(store.getSome(both)).containsOnlyKeys(stored);
         }
-        assertThat(passed).containsExactly(1, 1, 2, 1);
+        assertThat(passed).containsExactly(1, 1, 2, 1, 1, 1);
     }
 
     @Test

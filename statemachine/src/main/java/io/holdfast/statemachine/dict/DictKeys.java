@@ -3,7 +3,6 @@ package io.holdfast.statemachine.dict;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Fingerprints;
-import io.holdfast.protocol.v1.DictCommand;
 import io.holdfast.protocol.v1.Refusal;
 import io.holdfast.protocol.v1.RefusalCode;
 import io.holdfast.protocol.v1.Value;
@@ -53,27 +52,6 @@ public final class DictKeys {
         return dict.getSorted()
                 ? SortedKeys.rowKey(dict, key.getTextBytes())
                 : DictTables.DICT_ENTRIES.key(dict.getContents(), ValueRules.keyBytes(key));
-    }
-
-    /** Returns the row key of the dict that an unchecked command names. */
-    public static Key headOf(DictCommand command) {
-        return DictTables.DICTS.key(command.getObject());
-    }
-
-    /** Returns the row key of the entry that an unchecked command reads; null unless it names one simple key. */
-    public static @Nullable Key entryOf(View view, DictCommand command) {
-        Value key = switch (command.getOperationCase()) {
-            case PUT -> command.getPut().getKey();
-            case PUT_IF_ABSENT -> command.getPutIfAbsent().getKey();
-            case REMOVE -> command.getRemove().getKey();
-            case REPLACE -> command.getReplace().getKey();
-            case CLEAR, POP_ITEM, UPDATE, OPERATION_NOT_SET -> Value.getDefaultInstance();
-        };
-        if (!key.hasText() && !key.hasInteger() && !key.hasBinary()) {
-            return null;
-        }
-        DictRow dict = view.getOnce(DictTables.DICTS, headOf(command));
-        return dict == null ? null : entry(dict, key);
     }
 
     /** Returns the row key of the alias of a fingerprint. */

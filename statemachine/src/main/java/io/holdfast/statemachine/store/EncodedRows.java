@@ -65,10 +65,7 @@ public final class EncodedRows {
         return shard == null ? null : shard.get(key);
     }
 
-    /**
-     * Loads rows into the processor's cache, and changes nothing else. A search waits for two reads of the memory, one
-     * after the other. In short loops of their own, the reads for many keys overlap.
-     */
+    /** Loads rows into the processor's cache, and changes nothing else. */
     void prefetch(List<Key> keys) {
         int[] hashes = new int[keys.size()];
         RowRing[] rings = new RowRing[hashes.length];

@@ -18,6 +18,9 @@ final class ReadAhead {
     /** Reading ahead costs about as much as it saves if one of this many rows misses a cache. */
     private static final int ROWS_PER_MISS = 4;
 
+    /** Bytes after which an entry only prefetches. A command that is refused counts no work for its row. */
+    private static final int ENTRY_BYTES = 1 << 20;
+
     private final StoreReader store;
     private Map<Key, byte[]> ahead = Map.of();
 
@@ -25,6 +28,7 @@ final class ReadAhead {
     private int items;
     private int searches;
     private int found;
+    private long bytes;
 
     private long uncachedBefore;
 
@@ -51,9 +55,12 @@ final class ReadAhead {
             return;
         }
         store.prefetch(keys);
-        if (missesCaches) {
+        if (missesCaches && bytes < ENTRY_BYTES) {
             Map<Key, byte[]> earlier = ahead;
             ahead = store.getSome(keys);
+            for (byte[] row : ahead.values()) {
+                bytes += row.length;
+            }
             if (!earlier.isEmpty()) {
                 ahead = new LinkedHashMap<>(ahead);
                 ahead.putAll(earlier);
@@ -82,5 +89,6 @@ final class ReadAhead {
         items = 0;
         searches = 0;
         found = 0;
+        bytes = 0;
     }
 }

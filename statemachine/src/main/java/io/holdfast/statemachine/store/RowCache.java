@@ -125,10 +125,10 @@ final class RowCache {
         return entry.row;
     }
 
-    /** Returns the keys that {@link #get} does not find. In a loop of their own, the waits for the memory overlap. */
+    /** Returns a new list with the keys that {@link #get} does not find. */
     List<Key> missing(List<Key> keys) {
         int sum = 0;
-        for (Key key : keys) {
+        for (Key key : keys) { // in a loop of their own, the waits for the memory overlap
             sum += filter[slot(key, filter.length)] + seen[slot(key, seen.length)];
         }
         touched = sum;

@@ -170,9 +170,11 @@ public final class Rows implements View {
         return ahead.expect(count);
     }
 
-    /** Reads rows for the announced items together. This counts no work. */
-    public void readAhead(Supplier<List<Key>> keys) {
-        ahead.read(cache.missing(uncounted(keys)));
+    /** Reads rows of one table for the announced items together. This counts no work. */
+    public void readAhead(List<Key> keys) {
+        List<Key> missing = cache.missing(keys);
+        missing.removeIf(key -> changes.get(key) != null);
+        ahead.read(missing);
     }
 
     @Override

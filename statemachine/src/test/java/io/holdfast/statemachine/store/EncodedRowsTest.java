@@ -11,6 +11,7 @@ import io.holdfast.statemachine.queue.QueueTables;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,16 +25,21 @@ class EncodedRowsTest {
     void anySize_changesNoResult(int shardBytes) {
         Random random = new Random(shardBytes);
         EncodedRows cache = new EncodedRows(3, shardBytes);
+        int readTogether = 0;
         for (int stores = 0; stores < 3; stores++) {
             Store model = new MemoryStore();
             Store store = new BufferedStore(new MemoryStore(), new StoreMemory(1), cache);
             for (int step = 0; step < 20_000; step++) {
                 byte[] key = Key.of((byte) 1, random.nextInt(30), new byte[random.nextInt(20)])
                         .bytes();
-                List<Key> keys = List.of(Key.ofBytes(key));
-                store.prefetch(keys);
                 if (step % 5 == 0) {
-                    store.getSome(keys).values().forEach(row -> assertArrayEquals(model.get(key), row));
+                    List<Key> keys = IntStream.range(0, 20)
+                            .mapToObj(i -> Key.of((byte) 1, random.nextInt(30), new byte[i]))
+                            .toList();
+                    store.prefetch(keys);
+                    Map<Key, byte[]> some = store.getSome(keys);
+                    some.forEach((each, row) -> assertArrayEquals(model.find(each), row));
+                    readTogether += some.size();
                 }
                 if (random.nextBoolean()) {
                     assertArrayEquals(model.get(key), store.get(key));
@@ -49,6 +55,7 @@ class EncodedRowsTest {
                 store.write(change);
             }
         }
+        assertThat(readTogether).as("only the cache answers getSome").isGreaterThan(1_000);
     }
 
     private static Store.Change row(Key key, byte[] value) {

@@ -12,6 +12,8 @@ import io.holdfast.statemachine.Script;
 import io.holdfast.statemachine.core.ApplyListener;
 import io.holdfast.statemachine.core.ApplyResult;
 import io.holdfast.statemachine.dict.DictDsl;
+import io.holdfast.statemachine.dict.DictReadAhead;
+import io.holdfast.statemachine.dict.DictTables;
 import io.holdfast.statemachine.log.LogEntry;
 import io.holdfast.statemachine.log.LogItem;
 import java.lang.reflect.Proxy;
@@ -116,6 +118,41 @@ class ReadAheadTest {
         }
 
         assertThat(isUseful).containsExactly(false, false, true, false, false);
+    }
+
+    @Test
+    void commandsToOneDict_readItsHeadRowOnce() {
+        Store below = new MemoryStore();
+        below.write(List.of(new Store.Change(DictTables.DICTS.key(5).bytes(), new byte[0])));
+        List<LogItem> items = IntStream.range(0, 64)
+                .mapToObj(i -> Value.newBuilder().setInteger(i).build())
+                .map(key -> item(1, DictDsl.put(new ObjectId(5), key, key)))
+                .toList();
+        Rows rows = new Rows(counted(below));
+
+        DictReadAhead.read(rows, items);
+
+        assertThat(readAlone).isEqualTo(1);
+        assertThat(rows.work()).isZero();
+    }
+
+    @Test
+    void oneEntry_readsAboutAMebibyteAhead() {
+        try (Store store = new BufferedStore(counted(RocksStore.open(folder)))) {
+            List<Key> keys = STORED.subList(0, 80);
+            keys.forEach(key -> store.write(List.of(new Store.Change(key.bytes(), new byte[50_000]))));
+            store.snapshot().close();
+            ReadAhead ahead = new ReadAhead(store);
+            ahead.expect(keys.size());
+            keys.forEach(ahead::get);
+            ahead.endEntry();
+
+            for (int from = 0; from < keys.size(); from += 8) {
+                ahead.expect(8);
+                ahead.read(keys.subList(from, from + 8));
+            }
+        }
+        assertThat(readTogether).isEqualTo(24);
     }
 
     private static Store filledStore() {
