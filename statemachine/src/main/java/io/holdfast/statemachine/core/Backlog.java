@@ -28,9 +28,6 @@ final class Backlog {
         void apply(LogItem item, long term);
     }
 
-    /** Number of items whose rows are read together. Further items would evict them from the processor's cache. */
-    private static final int ITEMS_READ_AHEAD = 64;
-
     private final EntryContext context;
     private final UsageLedger usage;
     private final CommandRules rules;
@@ -118,19 +115,19 @@ final class Backlog {
         /** Applies the items of the entry itself, and returns how many it has applied. */
         int apply(List<LogItem> items) {
             int applied = 0;
+            int window = context.rows().itemsReadAhead();
             while (applied < items.size() && mayContinue()) {
-                if (applied % ITEMS_READ_AHEAD == 0) {
-                    readAhead(items, applied);
+                if (applied % window == 0) {
+                    readAhead(items.subList(applied, Math.min(applied + window, items.size())));
                 }
                 apply(items.get(applied++), context.term());
             }
             return applied;
         }
 
-        private void readAhead(List<LogItem> items, int from) {
-            int count = Math.min(ITEMS_READ_AHEAD, items.size() - from);
-            if (context.rows().expectItems(count)) {
-                rules.readAhead(context.rows(), items.subList(from, from + count));
+        private void readAhead(List<LogItem> items) {
+            if (context.rows().expectItems(items.size())) {
+                rules.readAhead(context.rows(), items);
             }
         }
 

@@ -15,6 +15,12 @@ final class ReadAhead {
     /** Number of rows from which it is worth collecting their keys. */
     static final int LEAST_ROWS = 8;
 
+    /** Number of items whose cached rows are loaded together. More would evict them from the processor's cache. */
+    private static final int CACHED_WINDOW = 64;
+
+    /** The same for rows in RocksDB. It sorts the keys, so more of them share the searches in each file and index. */
+    private static final int UNCACHED_WINDOW = 1_024;
+
     /** Reading ahead costs about as much as it saves if one of this many rows misses a cache. */
     private static final int ROWS_PER_MISS = 4;
 
@@ -40,6 +46,11 @@ final class ReadAhead {
 
     ReadAhead(StoreReader store) {
         this.store = store;
+    }
+
+    /** Returns the most items for one call of {@link #expect}. It changes only between entries. */
+    int window() {
+        return missesCaches ? UNCACHED_WINDOW : CACHED_WINDOW;
     }
 
     /** Forgets the rows of earlier items, and returns whether the next ones probably search the store for many. */

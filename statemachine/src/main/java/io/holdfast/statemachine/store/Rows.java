@@ -165,6 +165,11 @@ public final class Rows implements View {
         return result;
     }
 
+    /** Returns the number of items of this entry whose rows should be read together. */
+    public int itemsReadAhead() {
+        return ahead.window();
+    }
+
     /** Announces the next items of this entry, and returns whether {@link #readAhead} is probably useful for them. */
     public boolean expectItems(int count) {
         return ahead.expect(count);

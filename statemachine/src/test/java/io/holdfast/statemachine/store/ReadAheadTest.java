@@ -85,9 +85,11 @@ class ReadAheadTest {
         ReadAhead ahead = new ReadAhead(observed(filledStore(), (method, result) -> calls.add(method)));
 
         List<List<String>> callsOfEntries = new ArrayList<>();
+        List<Integer> windows = new ArrayList<>();
         for (int entry = 0; entry < 4; entry++) {
             List<Key> keys = STORED.subList(0, entry == 0 ? 2_000 : 1_000);
             calls.clear();
+            windows.add(ahead.window());
             if (ahead.expect(keys.size())) {
                 ahead.read(keys);
             }
@@ -100,6 +102,7 @@ class ReadAheadTest {
         assertThat(callsOfEntries)
                 .as("the cache begins after 512 reads")
                 .containsExactly(List.of(), both, both, List.of("prefetch"));
+        assertThat(windows).containsExactly(64, 1_024, 1_024, 64);
     }
 
     @Test
