@@ -127,7 +127,11 @@ public final class NodeLaunch {
     }
 
     static List<String> readOptions(@Nullable String home) {
-        List<String> all = new ArrayList<>(read(home, "jvm.options"));
+        List<String> all = new ArrayList<>();
+        if (Runtime.version().feature() < 25) {
+            all.add("-XX:PerfDataSamplingInterval=1000"); // or jstat's counters wake a thread every 50 ms
+        }
+        all.addAll(read(home, "jvm.options"));
         if (Runtime.version().feature() >= 24) {
             all.addAll(read(home, "jvm-24.options"));
         }

@@ -143,6 +143,14 @@ class LauncherTest {
         assertThat(NodeLaunch.readOptions(home.toString())).contains("-Xmx512m");
     }
 
+    @ParameterizedTest
+    @CsvSource({"17, true", "24, true", "25, false"})
+    void samplingOfCounters_isSlowed_ifTheJvmHasIt(int version, boolean isSlowed) throws IOException {
+        write("jdk/release", "JAVA_VERSION=\"" + version + "\"\n");
+
+        assertThat(launch("node", "").contains("-XX:PerfDataSamplingInterval=")).isEqualTo(isSlowed);
+    }
+
     @Test
     void version_comesFromTheReleaseFile_orElseFromTheJvm() throws IOException {
         write("jdk/release", "JAVA_VERSION_DATE=\"2025-09-16\"\nJAVA_VERSION=\"25\"\n");
