@@ -94,7 +94,7 @@ final class ReplicationGates implements Gates {
                     inStateMachine("core/Replies.java", "if (sequence > row.getLastSequence() + 1) {", "if (false) {"),
                     // With its mark, a node would detect the loss itself, and refuse to start.
                     inServer(
-                            "raft/RaftNode.java",
+                            "raft/LogMark.java",
                             "state::getLastAppliedTermIndex",
                             "() -> org.apache.ratis.server.protocol.TermIndex.INITIAL_VALUE")),
             new RedGate(

@@ -2,6 +2,7 @@
 package io.holdfast.server.housekeeping;
 
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.threads.Ticker;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

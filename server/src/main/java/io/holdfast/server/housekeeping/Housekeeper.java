@@ -6,6 +6,7 @@ import io.holdfast.server.gateway.Gateway;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.threads.NodeThreads;
+import io.holdfast.server.threads.Ticker;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;

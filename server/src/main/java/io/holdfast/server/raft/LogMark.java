@@ -5,7 +5,7 @@ import com.google.common.base.Strings;
 import com.google.common.collect.Comparators;
 import io.holdfast.server.metrics.DiskWaits;
 import io.holdfast.server.metrics.WaitTracker;
-import io.holdfast.server.threads.NodeThreads;
+import io.holdfast.server.threads.Ticker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -22,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Durable lower bound of the entries in a node's Raft log: the last entry that the node has applied, written every 100
+ * Durable lower bound of the entries in a node's Raft log: the last entry that the node has applied, written within 100
  * ms to a file beside the log. A log or snapshot that ends before the mark has lost entries ({@link LogCheck}).
  *
  * <p>Applied entries are a lower bound, because Ratis commits an entry on a node only after the node's own log contains
@@ -36,21 +34,30 @@ public final class LogMark implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogMark.class);
     private static final String FILE = "log-mark";
     private static final long PERIOD_MILLIS = 100;
-    private static final int PERIODS_PER_PROBE = 10;
+
+    /** Time after which a node writes an unchanged mark. */
+    static final long PROBE_MILLIS = 1_000;
 
     private final FileChannel file;
     private final Supplier<TermIndex> applied;
-    private final ScheduledExecutorService schedule;
+    private final Ticker ticker;
     private final DiskWaits waits;
+    private final long probeMillis;
     private TermIndex written;
-    private int idlePeriods = PERIODS_PER_PROBE;
+    private long probeDue = System.nanoTime();
 
-    private LogMark(FileChannel file, TermIndex written, Supplier<TermIndex> applied, String node, DiskWaits waits) {
-        this.waits = waits;
-        this.file = file;
-        this.written = written;
+    /** True while the thread may pause until the next probe. */
+    private volatile boolean isResting;
+
+    private LogMark(Path dataFolder, String node, Supplier<TermIndex> applied, DiskWaits waits, long probeMillis)
+            throws IOException {
+        create(dataFolder);
+        this.written = read(dataFolder);
+        this.file = FileChannel.open(dataFolder.resolve(FILE), StandardOpenOption.WRITE);
         this.applied = applied;
-        this.schedule = NodeThreads.scheduler("log-mark-" + node);
+        this.waits = waits;
+        this.probeMillis = probeMillis;
+        this.ticker = new Ticker("log-mark-" + node, this::tick);
     }
 
     /** Returns whether the data folder has a mark. */
@@ -90,32 +97,45 @@ public final class LogMark implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts to write the mark every 100 ms, until it is closed.
-     *
-     * @param applied returns the last applied entry; a thread of the mark calls it
-     */
-    static LogMark follow(Path dataFolder, String node, Supplier<TermIndex> applied, DiskWaits waits)
+    /** Starts to write the mark of a state machine, until it is closed. */
+    static LogMark follow(Path dataFolder, String node, ReplicatedState state, DiskWaits waits, long probeMillis)
             throws IOException {
-        create(dataFolder);
-        TermIndex written = read(dataFolder);
-        LogMark mark = new LogMark(
-                FileChannel.open(dataFolder.resolve(FILE), StandardOpenOption.WRITE), written, applied, node, waits);
-        ScheduledFuture<?> unused =
-                mark.schedule.scheduleWithFixedDelay(mark::tick, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        LogMark mark = new LogMark(dataFolder, node, state::getLastAppliedTermIndex, waits, probeMillis);
+        state.afterProgress(mark::wake);
+        mark.ticker.start();
         return mark;
     }
 
-    private synchronized void tick() {
-        update(++idlePeriods >= PERIODS_PER_PROBE);
+    /** Ends a rest, because the last applied entry has changed. It does not block. */
+    private void wake() {
+        if (isResting) {
+            ticker.shortenPause();
+        }
     }
 
-    private synchronized void update(boolean isProbe) {
-        TermIndex now = Comparators.max(written, applied.get());
-        if ((now.equals(written) && !isProbe) || !file.isOpen()) {
+    /** Returns the milliseconds until the next call. */
+    private synchronized long tick() {
+        boolean wasResting = isResting;
+        isResting = true; // first, so that an entry is either seen below or ends the rest
+        if (applied.get().compareTo(written) > 0) {
+            isResting = false;
+            if (wasResting) { // calls come in bursts, and a sync now would delay that of the next entry
+                return PERIOD_MILLIS - Ticker.SHORT_MILLIS;
+            }
+            update();
+            return PERIOD_MILLIS;
+        }
+        if (System.nanoTime() - probeDue >= 0) {
+            update();
+        }
+        return 1 + TimeUnit.NANOSECONDS.toMillis(probeDue - System.nanoTime());
+    }
+
+    private synchronized void update() {
+        if (!file.isOpen()) {
             return;
         }
-        idlePeriods = 0;
+        TermIndex now = Comparators.max(written, applied.get());
         WaitTracker.Wait wait = waits.of(DiskWaits.Part.MARK).begin();
         try {
             write(file, now);
@@ -124,6 +144,7 @@ public final class LogMark implements AutoCloseable {
             LOG.warn("log mark not written; will retry entry={} cause={}", now, e.toString());
         } finally {
             waits.synced(wait.end());
+            probeDue = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(probeMillis);
         }
     }
 
@@ -142,11 +163,11 @@ public final class LogMark implements AutoCloseable {
 
     /** Writes the mark once more, and stops. */
     @Override
-    public void close() throws IOException {
-        schedule.shutdown();
-        update(false);
-        synchronized (this) {
-            file.close();
+    public synchronized void close() throws IOException {
+        if (applied.get().compareTo(written) > 0) {
+            update();
         }
+        ticker.close(); // its interrupt cannot fail a write, because this thread has the lock
+        file.close();
     }
 }

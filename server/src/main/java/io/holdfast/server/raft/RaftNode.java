@@ -123,7 +123,7 @@ public final class RaftNode implements AutoCloseable {
             hooks.timeout().attach(server.getDivision(group.id()));
             server.start();
             LogMark mark =
-                    LogMark.follow(folder, member.self().toString(), state::getLastAppliedTermIndex, metrics.waits());
+                    LogMark.follow(folder, member.self().toString(), state, metrics.waits(), LogMark.PROBE_MILLIS);
             return new RaftNode(server, group, state, hooks, mark, stalls);
         } catch (IOException | RuntimeException e) {
             server.close();

@@ -18,6 +18,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -43,6 +44,7 @@ final class ReplicatedState extends BaseStateMachine {
     private final FatalErrorHandler fatalErrors;
     private final StateListener listener;
     private final ApplyMetrics metrics;
+    private volatile Runnable afterProgress = () -> {};
 
     ReplicatedState(LiveState live, RaftObservers observers) {
         this.live = live;
@@ -51,6 +53,19 @@ final class ReplicatedState extends BaseStateMachine {
         this.fatalErrors = observers.fatalErrors();
         this.listener = observers.state();
         this.metrics = observers.metrics();
+    }
+
+    /** Sets the action that runs after each change of the last applied entry. It must not block. */
+    void afterProgress(Runnable action) {
+        afterProgress = action;
+    }
+
+    /** Also receives the entries that Ratis applies itself, such as configurations. */
+    @Override
+    protected boolean updateLastAppliedTermIndex(TermIndex applied) {
+        boolean isChanged = super.updateLastAppliedTermIndex(applied);
+        afterProgress.run();
+        return isChanged;
     }
 
     @Override
@@ -95,6 +110,7 @@ final class ReplicatedState extends BaseStateMachine {
         live.storeLock.writeLock().lock();
         try {
             setLastAppliedTermIndex(live.load(snapshots.folder));
+            afterProgress.run();
             snapshots.since.clear();
             listener.loaded(Objects.requireNonNull(live.kernel()).history());
         } finally {

@@ -5,13 +5,13 @@ import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.server.metrics.ApplyMetrics;
 import io.holdfast.server.metrics.DiskWaits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +20,25 @@ class LogMarkTest {
     @TempDir
     private Path data;
 
-    private final AtomicReference<TermIndex> applied = new AtomicReference<>(TermIndex.INITIAL_VALUE);
-    private final DiskWaits waits = new DiskWaits(new SimpleMeterRegistry(), System::nanoTime);
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private final ReplicatedState state = newState();
+    private final DiskWaits waits = newWaits();
+
+    private static ReplicatedState newState() {
+        ApplyMetrics metrics = new ApplyMetrics(new SimpleMeterRegistry());
+        return new ReplicatedState(
+                new LiveState(Path.of("unused"), null, 1), new RaftObservers(null, null, StateListener.NONE, metrics));
+    }
+
+    private static DiskWaits newWaits() {
+        return new DiskWaits(new SimpleMeterRegistry(), System::nanoTime);
+    }
+
+    /** Starts a mark that probes only at its start. */
+    private LogMark follow(ReplicatedState followed, DiskWaits measured) throws IOException {
+        return LogMark.follow(data, "n1", followed, measured, Duration.ofDays(1).toMillis());
+    }
 
     @Test
     void mark_thatWasNeverWritten_requiresNothing() throws IOException {
@@ -32,42 +49,56 @@ class LogMarkTest {
     }
 
     @Test
-    void mark_followsWhatIsApplied_andNeverGoesBack() throws IOException {
-        try (LogMark mark = LogMark.follow(data, "n1", applied::get, waits)) {
-            applied.set(TermIndex.valueOf(3, 1_000_000_000_000L));
-            eventually(
-                    "the mark is written",
-                    Duration.ofSeconds(20),
-                    () -> LogMark.read(data).equals(applied.get()));
-            applied.set(TermIndex.valueOf(3, 7));
-            assertThat(mark).isNotNull();
+    void restingMark_followsTheNextEntry() throws IOException {
+        LogMark mark = follow(state, waits);
+        try (mark) {
+            eventually("the mark rests", PATIENCE, () -> waits.syncNanos() > 0);
+            for (long index : new long[] {7, 8, 1_000_000_000_000L}) {
+                TermIndex entry = TermIndex.valueOf(3, index);
+                state.notifyTermIndexUpdated(3, index);
+                eventually(
+                        "the mark is written",
+                        PATIENCE,
+                        () -> LogMark.read(data).equals(entry));
+            }
         }
 
-        assertThat(LogMark.read(data)).isEqualTo(TermIndex.valueOf(3, 1_000_000_000_000L));
         LogMark.create(data);
-        assertThat(LogMark.read(data).getTerm())
+        assertThat(LogMark.read(data))
                 .as("create leaves the mark that is there")
-                .isEqualTo(3);
+                .isEqualTo(TermIndex.valueOf(3, 1_000_000_000_000L));
     }
 
     @Test
-    void unchangedMark_isWrittenAgain_andMeasuresTheSync() throws IOException {
-        applied.set(TermIndex.valueOf(3, 7));
-        LogMark.follow(data, "n1", applied::get, waits).close();
-        applied.set(TermIndex.INITIAL_VALUE);
-        DiskWaits restarted = new DiskWaits(new SimpleMeterRegistry(), System::nanoTime);
+    void markOfARestartedNode_measuresTheSync_andNeverGoesBack() throws IOException {
+        state.notifyTermIndexUpdated(3, 7);
+        follow(state, waits).close();
+        ReplicatedState replaying = newState();
+        replaying.notifyTermIndexUpdated(3, 6);
+        DiskWaits restarted = newWaits();
 
-        LogMark mark = LogMark.follow(data, "n1", applied::get, restarted);
-        eventually("a sync is measured", Duration.ofSeconds(20), () -> restarted.syncNanos() > 0);
+        LogMark mark = follow(replaying, restarted);
+        eventually("a sync is measured", PATIENCE, () -> restarted.syncNanos() > 0);
         mark.close();
 
         assertThat(LogMark.read(data)).isEqualTo(TermIndex.valueOf(3, 7));
     }
 
     @Test
+    void unchangedMark_isWrittenAgainAndAgain() throws IOException {
+        LogMark mark = LogMark.follow(data, "n1", state, waits, 1);
+        try (mark) {
+            for (int probe = 0; probe < 3; probe++) {
+                Files.writeString(data.resolve("log-mark"), "");
+                eventually("the mark is written", PATIENCE, () -> Files.size(data.resolve("log-mark")) > 0);
+            }
+        }
+    }
+
+    @Test
     void mark_isWrittenALastTime_whenItIsClosed() throws IOException {
-        LogMark mark = LogMark.follow(data, "n1", applied::get, waits);
-        applied.set(TermIndex.valueOf(1, 2));
+        LogMark mark = follow(state, waits);
+        state.notifyTermIndexUpdated(1, 2);
         mark.close();
 
         assertThat(LogMark.read(data)).isEqualTo(TermIndex.valueOf(1, 2));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.server.housekeeping;
+package io.holdfast.server.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

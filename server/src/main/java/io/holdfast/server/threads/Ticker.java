@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.holdfast.server.housekeeping;
+package io.holdfast.server.threads;
 
-import io.holdfast.server.threads.NodeThreads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -9,11 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Thread that repeats a task. The task chooses each pause, so that an idle node rarely wakes the thread. */
-final class Ticker implements AutoCloseable {
+public final class Ticker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ticker.class);
 
     /** Pause between two runs while work is urgent. */
-    static final long SHORT_MILLIS = 10;
+    public static final long SHORT_MILLIS = 10;
 
     private final LongSupplier task;
     private final Thread thread;
@@ -21,12 +20,12 @@ final class Ticker implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param task returns the milliseconds until its next run */
-    Ticker(String name, LongSupplier task) {
+    public Ticker(String name, LongSupplier task) {
         this.task = task;
         this.thread = NodeThreads.create(name, this::run);
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
@@ -59,7 +58,7 @@ final class Ticker implements AutoCloseable {
     }
 
     /** Limits the current or next pause to {@value #SHORT_MILLIS} ms. Any thread may call this method. */
-    void shortenPause() {
+    public void shortenPause() {
         if (!shortened) {
             shortened = true;
             LockSupport.unpark(thread);
