@@ -24,11 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Leader and follower in this process that share no state with its node. Their ports are on loopback, and require a
- * certificate from their private folder. Not thread-safe.
+ * Leader and follower in this process that share no state with its node. Their ports are on loopback. With TLS, they
+ * require a certificate from their private folder. Not thread-safe.
  */
 final class ScratchCluster implements AutoCloseable {
     private static final String SETTINGS = """
@@ -36,11 +35,13 @@ final class ScratchCluster implements AutoCloseable {
             raft: {election-min: 1s, election-max: 3s}
             snapshots: {apply-time: 24h}
             limits: {sessions: 256}
+            http-api: {enabled: false}
+            """;
+    private static final String TLS = """
             tls:
               client: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}
               http: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}
               raft: {certificate: $node.pem, key: $node.key, ca: ca.pem}
-            nodes:
             """;
     private static final String HOST = "127.0.0.1";
 
@@ -49,18 +50,20 @@ final class ScratchCluster implements AutoCloseable {
     private final AdminLogin login;
 
     /** Shared by all streams. Otherwise the JVM would spend the warm-up on compiling the parser of certificates. */
-    private final TlsContext tls;
+    private final Optional<TlsContext> tls;
 
-    /** Writes the configuration and the certificates. The names of the nodes begin with the prefix. */
-    ScratchCluster(Path folder, String prefix) throws IOException {
+    /** Writes the configuration and any certificates. The names of the nodes begin with the prefix. */
+    ScratchCluster(Path folder, String prefix, boolean hasTls) throws IOException {
         FileTrees.createPrivate(folder);
-        CertificateAuthority ca = new CertificateAuthority(prefix);
-        CertificateAuthority.writeCertificates(
-                folder.resolve("ca.pem"), List.of(ca.own().certificate()));
+        List<String> names = List.of(prefix + "-a", prefix + "-b");
         StringBuilder yaml = new StringBuilder(SETTINGS);
+        if (hasTls) {
+            writeCertificates(folder, prefix, names);
+            yaml.append(TLS);
+        }
+        yaml.append("nodes:\n");
         Set<Integer> ports = new HashSet<>();
-        for (String name : List.of(prefix + "-a", prefix + "-b")) {
-            ca.issue(name, List.of(HOST), Duration.ofDays(1)).write(folder, name);
+        for (String name : names) {
             yaml.append("  %s: {data: %1$s, client: %s, raft: %s, http: %s}\n"
                     .formatted(name, free(ports), free(ports), free(ports)));
         }
@@ -68,7 +71,16 @@ final class ScratchCluster implements AutoCloseable {
         config = ConfigReader.check(file, Map.of("HOLDFAST_MEMORY", "512MiB"), Optional.empty())
                 .config();
         login = new AdminLogin(config.security().tls("client").map(port -> port.settings(prefix + "-a")), "");
-        tls = login.context().orElseThrow();
+        tls = login.context();
+    }
+
+    private static void writeCertificates(Path folder, String issuer, List<String> names) throws IOException {
+        CertificateAuthority ca = new CertificateAuthority(issuer);
+        CertificateAuthority.writeCertificates(
+                folder.resolve("ca.pem"), List.of(ca.own().certificate()));
+        for (String name : names) {
+            ca.issue(name, List.of(HOST), Duration.ofDays(1)).write(folder, name);
+        }
     }
 
     /** Returns an ephemeral port, because any other one may belong to a service that has not started yet. */
@@ -98,15 +110,17 @@ final class ScratchCluster implements AutoCloseable {
     private Optional<ScratchStream> connect(String node, boolean isGrpc) {
         Endpoint address = config.requireMember(node).client();
         if (isGrpc) {
-            return Optional.of(new GrpcStream(login.channel(address, Optional.of(tls))
+            return Optional.of(new GrpcStream(login.channel(address, tls)
                     .proxyDetector(target -> null)
                     .directExecutor()
                     .build()));
         }
-        SSLSocketFactory sockets = tls.jdk().getSocketFactory();
         try {
             Socket socket = SocketChannel.open(address.resolve()).socket(); // unlike a Socket, it uses no proxy
-            return Optional.of(new PlainStream(sockets.createSocket(socket, HOST, address.port(), true)));
+            if (tls.isPresent()) {
+                socket = tls.get().jdk().getSocketFactory().createSocket(socket, HOST, address.port(), true);
+            }
+            return Optional.of(new PlainStream(socket));
         } catch (IOException e) {
             return Optional.empty();
         }

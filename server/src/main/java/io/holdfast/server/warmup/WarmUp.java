@@ -129,7 +129,7 @@ public final class WarmUp implements AutoCloseable {
 
     private void runCluster(WarmUpPace pace, int maxRounds)
             throws IOException, NodeStartException, InterruptedException {
-        try (ScratchCluster cluster = startCluster(() -> new ScratchCluster(folder, MARK))) {
+        try (ScratchCluster cluster = startCluster(this::newCluster)) {
             while (rounds < maxRounds && awaitTurn(pace)) {
                 int session = rounds / ROUNDS_PER_SESSION;
                 int burst = isFirstPhase(rounds, maxRounds) ? LARGE_BURST : SMALL_BURST;
@@ -140,6 +140,14 @@ public final class WarmUp implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /**
+     * Returns a cluster with TLS if any port of the node has it. Otherwise the node's own Raft port is open to the
+     * programs of this machine, and TLS would only take the time of many rounds.
+     */
+    ScratchCluster newCluster() throws IOException {
+        return new ScratchCluster(folder, MARK, !config.security().tls().isEmpty());
     }
 
     private static boolean isFirstPhase(int round, int maxRounds) {

@@ -10,7 +10,9 @@ import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
+import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.config.TlsConfig;
+import io.holdfast.server.tls.CertificateAuthority;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -37,16 +39,38 @@ class WarmUpTest {
     private Path data;
 
     private NodeConfig config(Map<String, String> environment) throws IOException {
-        String yaml = "cluster: c\nnodes: {n1: "
+        return config("", environment);
+    }
+
+    private NodeConfig config(String settings, Map<String, String> environment) throws IOException {
+        String yaml = settings + "cluster: c\nnodes: {n1: "
                 + "{client: 127.0.0.1:4501, raft: 127.0.0.1:4502, http: 127.0.0.1:4503, data: .}}";
         return ConfigReader.check(Files.writeString(data.resolve("c.yaml"), yaml), environment, Optional.empty())
                 .config()
                 .forNode("n1");
     }
 
-    @Test
+    private NodeConfig configWithTls(String port) throws IOException {
+        CertificateAuthority ca = new CertificateAuthority("c");
+        CertificateAuthority.writeCertificates(
+                data.resolve("ca.pem"), List.of(ca.own().certificate()));
+        ca.issue("n1", List.of("127.0.0.1"), Duration.ofDays(1)).write(data, "n1");
+        return config("tls: {" + port + ": {certificate: n1.pem, key: n1.key, ca: ca.pem}}\n", Map.of());
+    }
+
+    private ClusterConfig scratchOf(NodeConfig node) throws IOException {
+        new WarmUp(node, () -> true, () -> 0).newCluster().close();
+        ClusterConfig scratch = ConfigReader.read(data.resolve(WarmUp.FOLDER).resolve("scratch.yaml"));
+        assertThat(scratch.members().stream().flatMap(each -> Stream.of(each.client(), each.raft(), each.http())))
+                .allMatch(port -> port.host().equals("127.0.0.1"));
+        return scratch;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("slow")
-    void warmUp_runsItsRounds_andLeavesNothing() throws IOException {
+    void warmUp_runsItsRounds_andLeavesNothing(boolean hasTls) throws IOException {
+        NodeConfig node = hasTls ? configWithTls("raft") : config(Map.of());
         System.gc(); // the garbage of other tests must not look like a full heap
 
         int rounds = WarmUp.ROUNDS_PER_SESSION + 3;
@@ -54,8 +78,7 @@ class WarmUpTest {
                 .as("both transports are used")
                 .isTrue();
 
-        assertThat(new WarmUp(config(Map.of()), () -> true, () -> 0).run(LONG, rounds))
-                .isEqualTo(rounds);
+        assertThat(new WarmUp(node, () -> true, () -> 0).run(LONG, rounds)).isEqualTo(rounds);
 
         assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
         await().atMost(LONG)
@@ -63,17 +86,20 @@ class WarmUpTest {
                         .noneMatch(thread -> thread.getName().contains(WarmUp.MARK)));
     }
 
-    @Test
-    @Tag("slow")
-    void scratchPorts_areOnLoopback_andRequireACertificate() throws IOException {
-        new ScratchCluster(data, "scratch").close();
-
-        ClusterConfig scratch = ConfigReader.read(data.resolve("scratch.yaml"));
-        assertThat(scratch.security().tls().values())
+    @ParameterizedTest
+    @ValueSource(strings = {"client", "raft", "http"})
+    void allScratchPorts_requireACertificate_ifOnePortOfTheNodeHasTls(String port) throws IOException {
+        assertThat(scratchOf(configWithTls(port)).security().tls().values())
                 .hasSize(3)
                 .allMatch(tls -> tls.clientCertificates() == TlsConfig.ClientCertificates.REQUIRED);
-        assertThat(scratch.members().stream().flatMap(node -> Stream.of(node.client(), node.raft(), node.http())))
-                .allMatch(port -> port.host().equals("127.0.0.1"));
+    }
+
+    @Test
+    void scratchPorts_ofANodeWithoutTls_haveNoTlsAndNoHttpApi() throws IOException {
+        SecurityConfig scratch = scratchOf(config(Map.of())).security();
+
+        assertThat(scratch.tls()).isEmpty();
+        assertThat(scratch.httpApi().enabled()).contains(false);
     }
 
     @Test
@@ -83,7 +109,7 @@ class WarmUpTest {
         List<Endpoint> ports = new ArrayList<>();
         try (ServerSocket other = new ServerSocket()) {
             WarmUp.Clusters clusters = () -> {
-                ScratchCluster cluster = new ScratchCluster(folder, "scratch");
+                ScratchCluster cluster = new ScratchCluster(folder, "scratch", false);
                 ports.add(ConfigReader.read(folder.resolve("scratch.yaml"))
                         .requireMember("scratch-b")
                         .raft());
