@@ -325,6 +325,11 @@ public final class Node implements AutoCloseable {
         return gateway.leadership().version();
     }
 
+    /** Returns whether callers must log in, by the rules that this node has applied. */
+    public boolean hasAuthentication() {
+        return security.policy().get().isEnabled();
+    }
+
     /** Returns a count that rises with each command that this node applies, and with each query of a session. */
     public long requestCount() {
         long revision = raft.get()

@@ -17,7 +17,7 @@ final class PlainStream implements ScratchStream {
     private final Socket socket;
     private final DataInputStream in;
 
-    /** Joins frames, because a record of TLS costs more than the path of a frame. */
+    /** Joins frames, because a write to the socket costs more than the path of a frame. */
     private final BufferedOutputStream out;
 
     /** Begins the call at once, because a scratch node accepts each offer. */

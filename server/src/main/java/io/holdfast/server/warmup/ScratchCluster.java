@@ -23,11 +23,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Leader and follower in this process that share no state with its node. Their ports are on loopback. With TLS, they
- * require a certificate from their private folder. Not thread-safe.
+ * Leader and follower in this process that share no state with its node. Their ports are on loopback. They either
+ * require a certificate from their private folder, or have a random address. Not thread-safe.
  */
 final class ScratchCluster implements AutoCloseable {
     private static final String SETTINGS = """
@@ -35,7 +37,6 @@ final class ScratchCluster implements AutoCloseable {
             raft: {election-min: 1s, election-max: 3s}
             snapshots: {apply-time: 24h}
             limits: {sessions: 256}
-            http-api: {enabled: false}
             """;
     private static final String TLS = """
             tls:
@@ -43,7 +44,7 @@ final class ScratchCluster implements AutoCloseable {
               http: {certificate: $node.pem, key: $node.key, ca: ca.pem, client-certificates: required}
               raft: {certificate: $node.pem, key: $node.key, ca: ca.pem}
             """;
-    private static final String HOST = "127.0.0.1";
+    private static final String TLS_HOST = "127.0.0.1";
 
     private final ClusterConfig config;
     private final LocalNodes nodes = new LocalNodes();
@@ -52,20 +53,25 @@ final class ScratchCluster implements AutoCloseable {
     /** Shared by all streams. Otherwise the JVM would spend the warm-up on compiling the parser of certificates. */
     private final Optional<TlsContext> tls;
 
-    /** Writes the configuration and any certificates. The names of the nodes begin with the prefix. */
-    ScratchCluster(Path folder, String prefix, boolean hasTls) throws IOException {
+    /**
+     * Writes the configuration and any certificates. The names of the nodes begin with the prefix.
+     *
+     * @param openHost a result of {@link #randomHost} for ports without TLS; empty for TLS
+     */
+    ScratchCluster(Path folder, String prefix, Optional<String> openHost) throws IOException {
         FileTrees.createPrivate(folder);
         List<String> names = List.of(prefix + "-a", prefix + "-b");
         StringBuilder yaml = new StringBuilder(SETTINGS);
-        if (hasTls) {
+        if (openHost.isEmpty()) {
             writeCertificates(folder, prefix, names);
             yaml.append(TLS);
         }
-        yaml.append("nodes:\n");
+        yaml.append("http-api: {enabled: false}\nnodes:\n"); // on loopback, it would be on by default
+        String host = openHost.orElse(TLS_HOST);
         Set<Integer> ports = new HashSet<>();
         for (String name : names) {
             yaml.append("  %s: {data: %1$s, client: %s, raft: %s, http: %s}\n"
-                    .formatted(name, free(ports), free(ports), free(ports)));
+                    .formatted(name, free(host, ports), free(host, ports), free(host, ports)));
         }
         Path file = Files.writeString(folder.resolve("scratch.yaml"), yaml);
         config = ConfigReader.check(file, Map.of("HOLDFAST_MEMORY", "512MiB"), Optional.empty())
@@ -79,14 +85,28 @@ final class ScratchCluster implements AutoCloseable {
         CertificateAuthority.writeCertificates(
                 folder.resolve("ca.pem"), List.of(ca.own().certificate()));
         for (String name : names) {
-            ca.issue(name, List.of(HOST), Duration.ofDays(1)).write(folder, name);
+            ca.issue(name, List.of(TLS_HOST), Duration.ofDays(1)).write(folder, name);
+        }
+    }
+
+    /**
+     * Returns a random loopback address; empty if the system has only one, as macOS does. On the usual address, a new
+     * client of a stopped node could find a scratch node at that node's port.
+     */
+    static Optional<String> randomHost() {
+        Random random = ThreadLocalRandom.current();
+        String host = "127." + random.nextInt(128, 255) + "." + random.nextInt(256) + "." + random.nextInt(1, 255);
+        try {
+            return Optional.of(free(host, new HashSet<>()).host());
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 
     /** Returns an ephemeral port, because any other one may belong to a service that has not started yet. */
-    private static Endpoint free(Set<Integer> used) throws IOException {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return used.add(probe.getLocalPort()) ? new Endpoint(HOST, probe.getLocalPort()) : free(used);
+    private static Endpoint free(String host, Set<Integer> used) throws IOException {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName(host))) {
+            return used.add(probe.getLocalPort()) ? new Endpoint(host, probe.getLocalPort()) : free(host, used);
         }
     }
 
@@ -118,7 +138,7 @@ final class ScratchCluster implements AutoCloseable {
         try {
             Socket socket = SocketChannel.open(address.resolve()).socket(); // unlike a Socket, it uses no proxy
             if (tls.isPresent()) {
-                socket = tls.get().jdk().getSocketFactory().createSocket(socket, HOST, address.port(), true);
+                socket = tls.get().jdk().getSocketFactory().createSocket(socket, TLS_HOST, address.port(), true);
             }
             return Optional.of(new PlainStream(socket));
         } catch (IOException e) {

@@ -68,14 +68,17 @@ public final class WarmUp implements AutoCloseable {
 
     private final NodeConfig config;
     private final BooleanSupplier isReady;
+    private final BooleanSupplier hasAuthentication;
     private final LongSupplier requests;
     private final Path folder;
     private volatile boolean ended;
+    private boolean hasOpenPorts;
     private int rounds;
 
-    WarmUp(NodeConfig config, BooleanSupplier isReady, LongSupplier requests) {
+    WarmUp(NodeConfig config, BooleanSupplier isReady, BooleanSupplier hasAuthentication, LongSupplier requests) {
         this.config = config;
         this.isReady = isReady;
+        this.hasAuthentication = hasAuthentication;
         this.requests = requests;
         this.folder = config.self().data().resolve(FOLDER);
     }
@@ -97,7 +100,8 @@ public final class WarmUp implements AutoCloseable {
 
     /** Starts the warm-up on another thread. With a limit of zero, it only deletes the files of a killed process. */
     public static WarmUp start(Node node, NodeConfig config, Duration limit) {
-        WarmUp warmUp = new WarmUp(config, () -> node.notReady().isEmpty(), node::requestCount);
+        WarmUp warmUp =
+                new WarmUp(config, () -> node.notReady().isEmpty(), node::hasAuthentication, node::requestCount);
         NodeThreads.create("warm-up", () -> warmUp.run(limit, ROUNDS)).start();
         return warmUp;
     }
@@ -143,11 +147,14 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /**
-     * Returns a cluster with TLS if any port of the node has it. Otherwise the node's own Raft port is open to the
-     * programs of this machine, and TLS would only take the time of many rounds.
+     * Returns a cluster without TLS only if the node allows everything to the programs of this machine. TLS takes the
+     * time of nearly half of the rounds.
      */
     ScratchCluster newCluster() throws IOException {
-        return new ScratchCluster(folder, MARK, !config.security().tls().isEmpty());
+        boolean isNodeOpen = config.security().tls().isEmpty() && !hasAuthentication.getAsBoolean();
+        Optional<String> openHost = isNodeOpen ? ScratchCluster.randomHost() : Optional.empty();
+        hasOpenPorts = openHost.isPresent();
+        return new ScratchCluster(folder, MARK, openHost);
     }
 
     private static boolean isFirstPhase(int round, int maxRounds) {
@@ -199,7 +206,7 @@ public final class WarmUp implements AutoCloseable {
     private boolean awaitTurn(WarmUpPace pace) throws InterruptedException {
         while (!ended) {
             WarmUpPace.Step step = pace.next(System.nanoTime(), requests.getAsLong());
-            if (step == WarmUpPace.Step.END || !hasRoom()) {
+            if (step == WarmUpPace.Step.END || !hasRoom() || (hasOpenPorts && hasAuthentication.getAsBoolean())) {
                 ended = true;
             } else if (step == WarmUpPace.Step.RUN && isReady.getAsBoolean()) {
                 return true;

@@ -10,7 +10,6 @@ import io.holdfast.server.config.ClusterConfig;
 import io.holdfast.server.config.ConfigReader;
 import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.config.NodeConfig;
-import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.config.TlsConfig;
 import io.holdfast.server.tls.CertificateAuthority;
 import java.io.IOException;
@@ -22,10 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,12 +61,17 @@ class WarmUpTest {
         return config("tls: {" + port + ": {certificate: n1.pem, key: n1.key, ca: ca.pem}}\n", Map.of());
     }
 
-    private ClusterConfig scratchOf(NodeConfig node) throws IOException {
-        new WarmUp(node, () -> true, () -> 0).newCluster().close();
-        ClusterConfig scratch = ConfigReader.read(data.resolve(WarmUp.FOLDER).resolve("scratch.yaml"));
-        assertThat(scratch.members().stream().flatMap(each -> Stream.of(each.client(), each.raft(), each.http())))
-                .allMatch(port -> port.host().equals("127.0.0.1"));
-        return scratch;
+    private ClusterConfig scratchOf(NodeConfig node, boolean hasAuthentication) throws IOException {
+        new WarmUp(node, () -> true, () -> hasAuthentication, () -> 0)
+                .newCluster()
+                .close();
+        return ConfigReader.read(data.resolve(WarmUp.FOLDER).resolve("scratch.yaml"));
+    }
+
+    private static Stream<String> hosts(ClusterConfig cluster) {
+        return cluster.members().stream()
+                .flatMap(node -> Stream.of(node.client(), node.raft(), node.http()))
+                .map(Endpoint::host);
     }
 
     @ParameterizedTest
@@ -78,7 +86,8 @@ class WarmUpTest {
                 .as("both transports are used")
                 .isTrue();
 
-        assertThat(new WarmUp(node, () -> true, () -> 0).run(LONG, rounds)).isEqualTo(rounds);
+        assertThat(new WarmUp(node, () -> true, () -> false, () -> 0).run(LONG, rounds))
+                .isEqualTo(rounds);
 
         assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
         await().atMost(LONG)
@@ -87,19 +96,44 @@ class WarmUpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"client", "raft", "http"})
-    void allScratchPorts_requireACertificate_ifOnePortOfTheNodeHasTls(String port) throws IOException {
-        assertThat(scratchOf(configWithTls(port)).security().tls().values())
+    @ValueSource(strings = {"client", "raft", "http", "authentication"})
+    void allScratchPorts_requireACertificate_ifTheNodeHasAnyProtection(String protection) throws IOException {
+        ClusterConfig scratch = protection.equals("authentication")
+                ? scratchOf(config(Map.of()), true)
+                : scratchOf(configWithTls(protection), false);
+
+        assertThat(hosts(scratch)).containsOnly("127.0.0.1");
+        assertThat(scratch.security().tls().values())
                 .hasSize(3)
                 .allMatch(tls -> tls.clientCertificates() == TlsConfig.ClientCertificates.REQUIRED);
     }
 
     @Test
-    void scratchPorts_ofANodeWithoutTls_haveNoTlsAndNoHttpApi() throws IOException {
-        SecurityConfig scratch = scratchOf(config(Map.of())).security();
+    @EnabledOnOs(OS.LINUX)
+    void scratchPorts_ofAnOpenNode_haveNoTls_butAnAddressOfTheirOwn() throws IOException {
+        ClusterConfig scratch = scratchOf(config(Map.of()), false);
 
-        assertThat(scratch.tls()).isEmpty();
-        assertThat(scratch.httpApi().enabled()).contains(false);
+        assertThat(scratch.security().tls()).isEmpty();
+        assertThat(scratch.security().httpApi().enabled()).contains(false);
+        assertThat(hosts(scratch)).allMatch(host -> host.startsWith("127.") && !host.startsWith("127.0."));
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void authentication_endsAWarmUpWithOpenPorts() throws IOException {
+        System.gc(); // the garbage of other tests must not look like a full heap
+        Path written = data.resolve(WarmUp.FOLDER).resolve("scratch.yaml");
+        AtomicBoolean isEnabled = new AtomicBoolean();
+        BooleanSupplier afterTheStart = () -> {
+            isEnabled.set(Files.exists(written));
+            return isEnabled.get();
+        };
+
+        assertThat(new WarmUp(config(Map.of()), () -> true, afterTheStart, () -> 0).run(LONG, 1))
+                .isZero();
+
+        assertThat(isEnabled).isTrue();
     }
 
     @Test
@@ -109,7 +143,7 @@ class WarmUpTest {
         List<Endpoint> ports = new ArrayList<>();
         try (ServerSocket other = new ServerSocket()) {
             WarmUp.Clusters clusters = () -> {
-                ScratchCluster cluster = new ScratchCluster(folder, "scratch", false);
+                ScratchCluster cluster = new ScratchCluster(folder, "scratch", Optional.empty());
                 ports.add(ConfigReader.read(folder.resolve("scratch.yaml"))
                         .requireMember("scratch-b")
                         .raft());
@@ -118,7 +152,7 @@ class WarmUpTest {
                 }
                 return cluster;
             };
-            new WarmUp(config(Map.of()), () -> true, () -> 0)
+            new WarmUp(config(Map.of()), () -> true, () -> false, () -> 0)
                     .startCluster(clusters)
                     .close();
         }
@@ -132,7 +166,7 @@ class WarmUpTest {
         Map<String, String> environment = Map.of(variable, value);
         Files.createDirectories(data.resolve(WarmUp.FOLDER).resolve("left"));
 
-        assertThat(new WarmUp(config(environment), () -> true, () -> 0).run(WarmUp.limit(environment), 1))
+        assertThat(new WarmUp(config(environment), () -> true, () -> false, () -> 0).run(WarmUp.limit(environment), 1))
                 .isZero();
 
         assertThat(data.resolve(WarmUp.FOLDER)).doesNotExist();
