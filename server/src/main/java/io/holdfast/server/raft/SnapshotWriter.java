@@ -7,14 +7,19 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.apache.ratis.util.JavaUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,8 +102,23 @@ public final class SnapshotWriter implements AutoCloseable {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
-        // Ratis does not cancel the timer of a completed request, so the timer of an earlier request can fail this one.
-        return request().exceptionallyCompose(failure -> request());
+        long began = System.nanoTime();
+        return repeatEarlyTimeouts(
+                this::request, () -> System.nanoTime() - began >= TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS));
+    }
+
+    /**
+     * Repeats a request that times out before it is overdue. Ratis does not cancel the timer of a completed request, so
+     * each earlier one can fail this one once. A node that lags answers only after several of them.
+     */
+    static <T> CompletableFuture<T> repeatEarlyTimeouts(
+            Supplier<CompletableFuture<T>> request, BooleanSupplier isOverdue) {
+        return request.get().exceptionallyCompose(failure -> {
+            Throwable cause = JavaUtils.unwrapCompletionException(failure);
+            return cause instanceof TimeoutIOException && !isOverdue.getAsBoolean()
+                    ? repeatEarlyTimeouts(request, isOverdue)
+                    : CompletableFuture.failedFuture(cause);
+        });
     }
 
     private CompletableFuture<RaftClientReply> request() {
