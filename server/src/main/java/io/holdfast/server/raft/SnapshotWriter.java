@@ -109,7 +109,7 @@ public final class SnapshotWriter implements AutoCloseable {
 
     /**
      * Repeats a request that times out before it is overdue. Ratis does not cancel the timer of a completed request, so
-     * each earlier one can fail this one once. A node that lags answers only after several of them.
+     * each earlier timer can cause one failure. Several may fire before a node that lags answers.
      */
     static <T> CompletableFuture<T> repeatEarlyTimeouts(
             Supplier<CompletableFuture<T>> request, BooleanSupplier isOverdue) {
