@@ -16,7 +16,7 @@ const KINDS = {
 const ORDERS = {'': 'name', newest: 'newest first', bytes: 'largest first', waiters: 'most waiters first'};
 
 /** @param {v1.Inspection | undefined} object */
-export const kindBadge = object => badge(KINDS[/** @type {keyof KINDS} */ (kindOf(object))]);
+export const kindBadge = object => badge(KINDS[/** @type {keyof typeof KINDS} */ (kindOf(object))]);
 
 /** @param {v1.Inspection | undefined} queue */
 export const boundOf = queue =>
