@@ -57,34 +57,31 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- The same sources give the same bytes: every entry of every jar carries this time. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <lint>all,-processing</lint>
 
     <!-- Libraries of nodes and clients -->
-    <ratis.version>3.3.0</ratis.version>
-    <rocksdbjni.version>11.8.1</rocksdbjni.version>
+    <ratis.version>3.3.1</ratis.version>
+    <rocksdbjni.version>11.14.0</rocksdbjni.version>
     <!-- protobuf-java and protoc: generated code and runtime must be of one version -->
-    <protobuf.version>4.36.2</protobuf.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- Its protoc plugin. Versions 1.84 and 1.85 have no binary for linux-x86_64;
-         stubs made by an older plugin work with a newer grpc-java, not the other way round. -->
-    <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <preact.version>10.26.4</preact.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <preact.version>10.28.0</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
-    <gson.version>2.14.0</gson.version>
-    <h2.version>2.3.232</h2.version>
+    <gson.version>2.15.0</gson.version>
+    <h2.version>2.6.260</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
 
     <!-- The two generations of Spring and ShedLock that the modules work with -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
@@ -93,60 +90,61 @@
     <spring-7.version>7.1.1</spring-7.version>
     <spring-integration-6.version>6.5.10</spring-integration-6.version>
     <spring-integration-7.version>7.2.1</spring-integration-7.version>
-    <shedlock-6.version>6.6.1</shedlock-6.version>
-    <shedlock-7.version>7.10.1</shedlock-7.version>
+    <shedlock-6.version>6.10.0</shedlock-6.version>
+    <shedlock-7.version>7.12.0</shedlock-7.version>
+    <!-- Later versions of ShedLock do not publish their tests. -->
+    <shedlock-test-support.version>6.6.1</shedlock-test-support.version>
 
     <!-- Libraries of tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <selenium.version>4.55.0</selenium.version>
     <jmh.version>1.37</jmh.version>
     <ap-loader.version>4.5-13</ap-loader.version>
     <apiguardian.version>1.1.2</apiguardian.version>
 
     <!-- Systems that `bin/holdfast bench` compares with. Later versions of Hazelcast have no free CP subsystem. -->
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <curator.version>5.9.0</curator.version>
-    <snappy.version>1.1.10.5</snappy.version>
-    <dropwizard-metrics.version>4.2.25</dropwizard-metrics.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <jetcd.version>0.8.7</jetcd.version>
     <hazelcast.version>5.4.0</hazelcast.version>
-    <redisson.version>4.7.0</redisson.version>
+    <redisson.version>4.9.0</redisson.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 
-    <!-- The checks. Error Prone 2.42.0 is the last that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <!-- 0.14.2 and later refuse JSpecify mode on JDK 17 before 17.0.19. -->
-    <nullaway.version>0.14.1</nullaway.version>
+    <!-- The checks -->
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- Maven plugins, each in the last version that runs with Maven 3.8.7. -->
+    <!-- Maven plugins -->
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
-    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
+    <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
     <jacoco-maven-plugin.version>0.8.16</jacoco-maven-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
-    <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
+    <flatten-maven-plugin.version>1.10.2</flatten-maven-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
-    <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
-    <asciidoctor-maven-plugin.version>3.1.1</asciidoctor-maven-plugin.version>
-    <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
-    <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
+    <license-maven-plugin.version>2.11.0</license-maven-plugin.version>
+    <asciidoctor-maven-plugin.version>3.3.0</asciidoctor-maven-plugin.version>
+    <git-commit-id-maven-plugin.version>10.1.1</git-commit-id-maven-plugin.version>
+    <jib-maven-plugin.version>3.5.4</jib-maven-plugin.version>
 
     <!-- Options that the profile 'coverage' adds to the JVMs of tests. -->
     <coverage.options/>
@@ -516,7 +514,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <fatalWarnings>true</fatalWarnings>
             <!-- The jar carries its .proto files: other modules, and other languages, import them. -->
             <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
@@ -630,10 +628,10 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
                   </requireJavaVersion>
                   <banDuplicatePomDependencyVersions/>
                   <dependencyConvergence/>

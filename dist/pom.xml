@@ -17,7 +17,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Any image with Java 17 or later and glibc. -->
+    <!-- Any image with Java 25 or later and glibc. -->
     <image.base>eclipse-temurin:25-jre</image.base>
   </properties>
 

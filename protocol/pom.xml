@@ -14,6 +14,11 @@
   <name>Holdfast: protocol</name>
   <description>The protobuf files that clients and nodes share, ids and limits</description>
 
+  <properties>
+    <!-- protoc generates code with these warnings. -->
+    <lint>all,-processing,-fallthrough,-serial</lint>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -65,14 +70,14 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
+          <plugins>
+            <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${protoc-gen-grpc-java.version}</version>
+              <version>${grpc.version}</version>
               <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
       </plugin>
     </plugins>

@@ -15,6 +15,8 @@
   <description>The deterministic state machine: kernel, sessions, kinds of objects, store</description>
 
   <properties>
+    <!-- protoc generates code with these warnings. -->
+    <lint>all,-processing,-fallthrough,-serial</lint>
     <!-- Short runs are over before C2 has paid for itself. For long ones of World: -Dworld.jit= -->
     <world.jit>-XX:TieredStopAtLevel=1</world.jit>
     <test.forks>2</test.forks>

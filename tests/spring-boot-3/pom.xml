@@ -91,7 +91,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-test-support</artifactId>
-      <version>${shedlock-6.version}</version>
+      <version>${shedlock-test-support.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

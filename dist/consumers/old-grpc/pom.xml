@@ -10,8 +10,7 @@
   <description>Uses the client beside gRPC 1.60 and Protocol Buffers 3.25</description>
 
   <properties>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <exec.mainClass>OldGrpc</exec.mainClass>
   </properties>
@@ -70,7 +69,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
       </plugin>
     </plugins>
   </build>

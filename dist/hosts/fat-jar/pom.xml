@@ -10,8 +10,7 @@
   <description>Runs a node in a fat jar of Spring Boot, beside gRPC 1.60, Protocol Buffers 3.25 and Jackson 2.12</description>
 
   <properties>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 

@@ -137,5 +137,5 @@ def test_failed_start_names_the_cause(temporary, monkeypatch):
         Manager()
     assert not list(temporary.iterdir())
     monkeypatch.setenv("PATH", str(temporary))
-    with pytest.raises(ClusterUnavailableError, match="install Java 17"):
+    with pytest.raises(ClusterUnavailableError, match="install Java 25"):
         Manager()

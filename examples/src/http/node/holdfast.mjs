@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Retries and sessions for Node.js 20, without a dependency.
+// Retries and sessions for Node.js 26, without a dependency.
 import { setTimeout as sleep } from "node:timers/promises";
 
 const url = process.env.HOLDFAST_URL ?? "http://127.0.0.1:4701";

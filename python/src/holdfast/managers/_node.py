@@ -84,7 +84,7 @@ class PrivateNode:
         if not command:
             raise ClusterUnavailableError(
                 "HOLDFAST_ENDPOINTS is not set, and the command 'holdfast' is not on the PATH. Set the variable to the "
-                "addresses of a cluster, or install Java 17 or later and Holdfast, and add its folder bin to the PATH."
+                "addresses of a cluster, or install Java 25 or later and Holdfast, and add its folder bin to the PATH."
             )
         self.folder = tempfile.mkdtemp(prefix=_PREFIX)
         self._supervisor: subprocess.Popen[bytes] | None = None

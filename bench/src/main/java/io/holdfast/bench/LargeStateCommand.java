@@ -113,7 +113,7 @@ final class LargeStateCommand implements Callable<Integer> {
         long looked = began;
         for (long first = 0; first < entries && failure.get() == null; first += BATCH) {
             room.acquire();
-            CompletableFuture<?> unused = dict.updateAsync(batch(first, random)).whenComplete((nothing, thrown) -> {
+            CompletableFuture<?> _ = dict.updateAsync(batch(first, random)).whenComplete((nothing, thrown) -> {
                 room.release();
                 failure.compareAndSet(null, thrown);
             });
@@ -229,7 +229,7 @@ final class LargeStateCommand implements Callable<Integer> {
             while (failure.get() == null) {
                 room.acquire();
                 Map<Long, String> batch = batch(random.nextLong(Math.max(1, entries - BATCH)), random);
-                CompletableFuture<?> unused = dict.updateAsync(batch).whenComplete((nothing, thrown) -> {
+                CompletableFuture<?> _ = dict.updateAsync(batch).whenComplete((nothing, thrown) -> {
                     room.release();
                     failure.compareAndSet(null, thrown);
                     written.addAndGet(batch.size());

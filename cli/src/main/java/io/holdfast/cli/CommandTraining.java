@@ -84,7 +84,7 @@ public final class CommandTraining {
         client.newRLock().acquire().close();
         client.newSemaphore(1).acquire();
         client.newBarrier(1).await();
-        boolean unused = client.newEvent().await(Duration.ofMillis(1));
+        var _ = client.newEvent().await(Duration.ofMillis(1));
         client.dict("dict").put("key", client.newNamespace());
         client.newList().add(client.dict("dict").get("key"));
     }

@@ -90,7 +90,7 @@ public final class NodeTraining {
             socket.getOutputStream()
                     .write(("GET /health/ready HTTP/1.1\r\nHost: " + http + "\r\n\r\n")
                             .getBytes(StandardCharsets.UTF_8));
-            int unused = socket.getInputStream().read();
+            var _ = socket.getInputStream().read();
         }
     }
 

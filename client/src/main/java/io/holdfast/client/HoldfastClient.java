@@ -16,7 +16,6 @@ import io.holdfast.client.internal.command.TypedQuery;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.concurrent.Timeouts;
 import io.holdfast.client.internal.lifecycle.Causes;
-import io.holdfast.client.internal.lifecycle.RecordMethodCache;
 import io.holdfast.client.internal.lock.SeveralLocks;
 import io.holdfast.client.internal.object.Inspections;
 import io.holdfast.client.internal.object.ObjectOpener;
@@ -529,7 +528,6 @@ public final class HoldfastClient extends ObjectFactory implements AutoCloseable
         staleReads.close();
         channels.close();
         callbacks.close();
-        RecordMethodCache.evict();
     }
 
     /**

@@ -93,7 +93,7 @@ class BlockedCallbacksTest {
     void blockedFunctions_delayNoFuture() throws Exception {
         SharedValue<Long> value = client.value("value", Typecode.INT64, 0L);
         for (int i = 0; i < BLOCKERS; i++) {
-            CompletableFuture<?> unused = value.updateAsync(old -> {
+            CompletableFuture<?> _ = value.updateAsync(old -> {
                 block();
                 return old;
             });

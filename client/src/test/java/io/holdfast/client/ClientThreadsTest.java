@@ -3,7 +3,6 @@ package io.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 class ClientThreadsTest {
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // the same loader
     void callbacks_haveTheClassLoaderOfTheThreadThatBuiltTheClient() throws Exception {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         ClassLoader application = new ClassLoader(before) {};
@@ -39,7 +39,7 @@ class ClientThreadsTest {
                         .clientName(name)
                         .callbackExecutor(Runnable::run)
                         .connect();
-                LockHandle unused = client.lock("lock").acquire();
+                var _ = client.lock("lock").acquire();
                 client.value("value", Typecode.INT64, 0L).setAsync(1L).get(20, TimeUnit.SECONDS);
                 client.event("event").isSetStale();
                 if (interrupted) {

@@ -761,6 +761,7 @@ public final class FakeCluster implements AutoCloseable {
                         gone();
                     }
 
+                    @SuppressWarnings("ReferenceEquality") // the same stream
                     private void gone() {
                         locked(() -> {
                             sessionStreams.remove(out);

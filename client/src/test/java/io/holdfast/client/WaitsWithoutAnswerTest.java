@@ -76,7 +76,7 @@ class WaitsWithoutAnswerTest {
         }
     }
 
-    private interface Taker {
+    interface Taker {
         boolean take(Duration timeout) throws InterruptedException;
 
         CompletableFuture<Boolean> takeAsync(Duration timeout);

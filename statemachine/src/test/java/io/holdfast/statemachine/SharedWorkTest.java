@@ -42,7 +42,7 @@ class SharedWorkTest {
                 SessionId session = script.session("s" + i);
                 ObjectId event = script.openObject(session, "E" + i, EVENT);
                 script.applyAll(IntStream.range(0, i < LONG_TASKS ? WAITS : waitsOfTheLast)
-                        .mapToObj(unused -> script.item(session, EventDsl.await(event)))
+                        .mapToObj(_ -> script.item(session, EventDsl.await(event)))
                         .toArray(LogItem[]::new));
                 sessions.add(session);
                 events.add(event);

@@ -39,7 +39,7 @@ public final class Certificates {
                     names.add("CN=" + part.getValue());
                 }
             }
-            return names;
+            return List.copyOf(names);
         } catch (CertificateParsingException | InvalidNameException e) {
             return List.of();
         }

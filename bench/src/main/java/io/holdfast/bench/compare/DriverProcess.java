@@ -34,7 +34,7 @@ final class DriverProcess implements AutoCloseable {
     /** Sends a request, and waits for its reply. */
     String request(String line) throws IOException {
         CompletableFuture<Boolean> answered = new CompletableFuture<>();
-        var unused = answered.orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
+        var _ = answered.orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .exceptionally(late -> process.toHandle().destroyForcibly());
         try {
             process.outputWriter().append(line).append('\n').flush();

@@ -99,7 +99,7 @@ public final class HoldfastDriver implements Driver {
         SharedDict<String, byte[]> dict = client.dict(name, String.class, byte[].class);
         dict.put("key", VALUE);
         return value -> {
-            var unused = dict.putAsync("key", value);
+            var _ = dict.putAsync("key", value);
         };
     }
 
@@ -123,7 +123,7 @@ public final class HoldfastDriver implements Driver {
 
     @Override
     public void register(String key) {
-        var unused = client.dict("fleet", String.class, byte[].class).register(key, VALUE);
+        var _ = client.dict("fleet", String.class, byte[].class).register(key, VALUE);
     }
 
     @Override

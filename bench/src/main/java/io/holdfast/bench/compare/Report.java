@@ -111,7 +111,7 @@ final class Report {
         samples.forEach(
                 each -> raw.add(product + "\t" + load + "\t" + each.window().encode() + "\t" + each.usage()));
         Sample sample = samples.stream()
-                .sorted(Comparator.comparing(each -> each.window().rate()))
+                .sorted(Comparator.comparingDouble(each -> each.window().rate()))
                 .toList()
                 .get(samples.size() / 2);
         Window window = sample.window();

@@ -78,6 +78,6 @@ final class PowerLossAllFault implements Fault {
 
     /** Writes the value again and again, until the client is closed. */
     private static void keepWriting(SharedDict<Long, byte[]> dict, byte[] value) {
-        var unused = dict.putAsync(1L, value).thenRunAsync(() -> keepWriting(dict, value));
+        var _ = dict.putAsync(1L, value).thenRunAsync(() -> keepWriting(dict, value));
     }
 }

@@ -48,8 +48,8 @@ final class MixedGates implements Gates {
                     "pool-thread-owns-lock",
                     inClient(
                             "Owner.java",
-                            "task != null ? task.tag : Thread.currentThread().getId()",
-                            "Thread.currentThread().getId()")),
+                            "task != null ? task.tag : Thread.currentThread().threadId()",
+                            "Thread.currentThread().threadId()")),
             gate("callbacks-fill-pool", inClient("ElasticThreads.java", "if (isOverdue && ", "if (false && ")));
 
     @Override

@@ -26,7 +26,7 @@ final class GarbageCollections {
         if (failure.isDone() && failure.join().isEmpty()) {
             failure = CompletableFuture.runAsync(collect, GarbageCollections::startDaemon)
                     .thenRun(completed::incrementAndGet)
-                    .handle((unused, thrown) -> Optional.ofNullable(thrown)
+                    .handle((_, thrown) -> Optional.ofNullable(thrown)
                             .map(each -> "a collection of unreferenced objects failed: " + each.getMessage()));
         }
     }

@@ -38,7 +38,7 @@ final class Progress implements AutoCloseable {
         this.history = history;
         this.rules = rules;
         Future<?> unusedChecks = thread.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
-        Future<?> unused = thread.scheduleWithFixedDelay(() -> print(clients, nemesis, out), 5, 5, TimeUnit.SECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(() -> print(clients, nemesis, out), 5, 5, TimeUnit.SECONDS);
     }
 
     private void print(Clients clients, Nemesis nemesis, PrintStream out) {

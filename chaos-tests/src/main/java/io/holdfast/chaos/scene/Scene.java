@@ -190,7 +190,7 @@ public final class Scene {
             change(action, expected);
             see(expected, View.CACHE, cached(loading.get(), true));
         } finally {
-            Future<?> unused = loading.thenAccept(CachedDict::close);
+            Future<?> _ = loading.thenAccept(CachedDict::close);
         }
     }
 

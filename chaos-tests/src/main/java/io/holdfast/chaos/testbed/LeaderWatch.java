@@ -22,8 +22,7 @@ final class LeaderWatch implements AutoCloseable {
         this.recorder = recorder;
         threads = Executors.newScheduledThreadPool(cluster.nodes().size());
         for (String node : cluster.nodes()) {
-            Future<?> unused =
-                    threads.scheduleWithFixedDelay(() -> sample(cluster, node), 0, 250, TimeUnit.MILLISECONDS);
+            Future<?> _ = threads.scheduleWithFixedDelay(() -> sample(cluster, node), 0, 250, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -21,7 +21,7 @@ public final class AbandonedQueue {
 
     /** Begins a take, and returns the size of the queue once the take waits in the cluster. */
     long beginTake() {
-        var unused = queue.object().takeAsync();
+        var _ = queue.object().takeAsync();
         return queue.object().size();
     }
 

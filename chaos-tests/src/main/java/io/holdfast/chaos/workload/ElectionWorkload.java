@@ -65,7 +65,7 @@ final class ElectionWorkload implements Workload {
                 object -> {
                     Future<Leadership<String>> won = object.campaignAsync("candidate");
                     // The answer to this query proves that the cluster has received the campaign.
-                    CompletableFuture<?> unused = object.leaderAsync()
+                    CompletableFuture<?> _ = object.leaderAsync()
                             .thenRun(() -> worker.recorder().note(election.key(), "queued", "", number));
                     return won.get();
                 },

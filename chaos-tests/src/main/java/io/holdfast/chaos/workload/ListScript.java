@@ -40,7 +40,7 @@ final class ListScript implements Script {
             m.remove(x);
         });
         both.change("reverse", (l, x, y) -> l.reverse(), (m, x, y) -> Collections.reverse(m));
-        Comparator<Long> byParity = Comparator.comparing(element -> element % 2);
+        Comparator<Long> byParity = Comparator.comparingLong(element -> element % 2);
         both.change("sort by parity", (l, x, y) -> l.sort(byParity), (m, x, y) -> m.sort(byParity));
         both.write("removeFirst", (l, x, y) -> l.removeFirst(), (m, x, y) -> m.remove(0));
         both.write("removeLast", (l, x, y) -> l.removeLast(), (m, x, y) -> m.remove(m.size() - 1));

@@ -55,7 +55,7 @@ final class LockScript implements Script {
         if (policy == DeadlockPolicy.REFUSE) {
             trial.refuses("close a cycle", DeadlockException.class, foreign::acquire);
         } else {
-            var unused = trial.waits(
+            var _ = trial.waits(
                     "wait in a cycle",
                     foreign::acquireAsync,
                     () -> foreign.inspect().waiters());

@@ -109,23 +109,18 @@ record Recorded<T>(T object, String key, Recorder recorder) {
 
     /** Returns the numbers that represent a result in the history. */
     private static List<Long> numbers(Object result) {
-        if (result instanceof Number number) {
-            return List.of(number.longValue());
-        } else if (result instanceof Boolean flag) {
-            return List.of(flag ? 1L : 0L);
-        } else if (result instanceof Trial.Seen seen) {
-            return List.of(seen.hash());
-        } else if (result instanceof LockHandle handle) {
-            return List.of(handle.token(), handle.ticket());
-        } else if (result instanceof HttpHolds.Grant grant) {
-            return grant.numbers();
-        } else if (result instanceof Leadership<?> term) {
-            return List.of(term.token());
-        } else if (result instanceof Delivery<?> delivery) {
-            return numbers(Objects.requireNonNull(delivery.value()));
-        } else if (result instanceof Collection<?> elements && !(result instanceof SharedObject)) {
-            return elements.stream().map(Long.class::cast).toList();
-        }
-        return List.of();
+        return switch (result) {
+            case Number number -> List.of(number.longValue());
+            case Boolean flag -> List.of(flag ? 1L : 0L);
+            case Trial.Seen seen -> List.of(seen.hash());
+            case LockHandle handle -> List.of(handle.token(), handle.ticket());
+            case HttpHolds.Grant grant -> grant.numbers();
+            case Leadership<?> term -> List.of(term.token());
+            case Delivery<?> delivery -> numbers(Objects.requireNonNull(delivery.value()));
+            case Collection<?> elements
+            when !(result instanceof SharedObject) ->
+                elements.stream().map(Long.class::cast).toList();
+            case null, default -> List.of();
+        };
     }
 }

@@ -34,7 +34,7 @@ final class ReorderScript implements Script {
                 () -> reads(
                         put,
                         function -> dict.computeIfPresent(1L, (key, map) -> {
-                            Object unused = function.apply(map);
+                            var _ = function.apply(map);
                             return null;
                         })));
         trial.expect(

@@ -195,7 +195,7 @@ public final class Trial {
     /** Begins a wait, and predicts that it is listed with the tag of this thread. */
     <T> Future<T> waits(String what, Callable<Future<T>> begin, Supplier<WaiterList> waiters) {
         List<Future<T>> wait = new ArrayList<>();
-        expect(what, "waits with the tag " + Thread.currentThread().getId(), () -> {
+        expect(what, "waits with the tag " + Thread.currentThread().threadId(), () -> {
             wait.add(begin.call());
             List<WaiterList.Waiter> listed = waiters.get().first();
             // The future tells whether a fault has kept the wait from the list.

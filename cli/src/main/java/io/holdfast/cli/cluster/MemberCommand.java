@@ -37,7 +37,7 @@ public final class MemberCommand extends CommandGroup {
     }
 
     /** Command that makes a node a member. */
-    private abstract static class Admission extends ClusterSubcommand {
+    abstract static class Admission extends ClusterSubcommand {
         /** Waits for the new member, which notices the change after the leader. The next command may need it. */
         final void awaitReady(String node) {
             try (ClusterConnection cluster = connect()) {

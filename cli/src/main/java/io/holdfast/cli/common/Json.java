@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
     private static final JsonFactory JSON = JsonFactory.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER) // JDK 17 prints 2e23 as 1.9999999999999998E23
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .build();
     private static final JsonFormat.Printer MESSAGES = JsonFormat.printer()
             .preservingProtoFieldNames()
@@ -48,31 +48,32 @@ public final class Json {
 
     /** Writes JSON piece by piece. It keeps only one element of {@link Entries} or of an iterator in memory. */
     static void write(@Nullable Object data, Consumer<String> out) {
-        if (data instanceof SharedObject object) { // must be before the collections: shared ones may form a cycle
-            write(Map.of("object", object.id()), out);
-        } else if (data instanceof Map<?, ?> map) {
-            write(new Entries(map.entrySet()), out);
-        } else if (data instanceof Collection<?> collection) {
-            write(collection.iterator(), out);
-        } else if (data instanceof Entries object) {
-            FieldNames names = new FieldNames();
-            String separator = "";
-            out.accept("{");
-            for (Map.Entry<?, ?> entry : object.entries()) {
-                out.accept(separator + single(names.of(entry.getKey())) + ":");
-                write(entry.getValue(), out);
-                separator = ",";
+        switch (data) {
+            // This must be before the collections: shared ones may form a cycle.
+            case SharedObject object -> write(Map.of("object", object.id()), out);
+            case Map<?, ?> map -> write(new Entries(map.entrySet()), out);
+            case Collection<?> collection -> write(collection.iterator(), out);
+            case Entries object -> {
+                FieldNames names = new FieldNames();
+                String separator = "";
+                out.accept("{");
+                for (Map.Entry<?, ?> entry : object.entries()) {
+                    out.accept(separator + single(names.of(entry.getKey())) + ":");
+                    write(entry.getValue(), out);
+                    separator = ",";
+                }
+                out.accept("}");
             }
-            out.accept("}");
-        } else if (data instanceof Iterator<?> elements) {
-            out.accept("[");
-            while (elements.hasNext()) {
-                write(elements.next(), out);
-                out.accept(elements.hasNext() ? "," : "");
+            case Iterator<?> elements -> {
+                out.accept("[");
+                while (elements.hasNext()) {
+                    write(elements.next(), out);
+                    out.accept(elements.hasNext() ? "," : "");
+                }
+                out.accept("]");
             }
-            out.accept("]");
-        } else {
-            out.accept(data instanceof ValueWriter value ? value.text() : single(data));
+            case ValueWriter value -> out.accept(value.text());
+            case null, default -> out.accept(single(data));
         }
     }
 

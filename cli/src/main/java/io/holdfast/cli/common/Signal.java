@@ -101,7 +101,7 @@ public final class Signal {
 
     private void restore(Object handler) {
         try {
-            Object unused = install(handler);
+            var _ = install(handler);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("The handler of signal " + number + " cannot be restored", e);
         }

@@ -83,16 +83,8 @@ public final class StandardStreams {
                     .matches("/dev/(pts/|tty|console).*");
         } catch (IOException e) { // the JDK only reports whether both streams are terminals
             return Optional.ofNullable(System.console())
-                    .filter(StandardStreams::isTerminal)
+                    .filter(Console::isTerminal)
                     .isPresent();
-        }
-    }
-
-    private static boolean isTerminal(Console console) {
-        try {
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true; // before JDK 22, only a terminal has a console
         }
     }
 }

@@ -125,7 +125,7 @@ final class CheckPass implements Pass {
     /** The cluster checks the right first, and then refuses parameters without a kind. */
     private void checkAnonymousCreation() {
         try {
-            Reply unused = requests.send(Command.newBuilder()
+            var _ = requests.send(Command.newBuilder()
                             .setCreate(CreateObject.getDefaultInstance())
                             .build())
                     .get();
@@ -140,7 +140,7 @@ final class CheckPass implements Pass {
         command.getOpenBuilder().setName(object.label).setParameters(object.parameters);
         Supplier<Reply> reply = requests.send(command.build());
         window.add(object.line, object.line, 0, () -> {
-            Reply unused = reply.get();
+            var _ = reply.get();
         });
     }
 

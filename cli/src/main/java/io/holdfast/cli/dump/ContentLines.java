@@ -8,6 +8,7 @@ import io.holdfast.statemachine.contents.ContentAdapter;
 import io.holdfast.statemachine.contents.ContentAdapter.Entry;
 import io.holdfast.statemachine.contents.ContentAdapter.Shape;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongFunction;
@@ -26,7 +27,7 @@ record ContentLines(ContentAdapter contents) {
         if (entry.facts().getLeftNanos() != 0) {
             line.put(time(), Duration.ofNanos(entry.facts().getLeftNanos()));
         }
-        return line;
+        return Collections.unmodifiableMap(line);
     }
 
     Entry read(Fields fields, ValueReader values) {

@@ -166,7 +166,7 @@ final class DumpReader {
     private void beginContainer(Fields fields) {
         String label = fields.text("object");
         if (Target.isAnonymous(label)) {
-            Target unused = declared(label); // without a reference, the contents would end with this session
+            var _ = declared(label); // without a reference, the contents would end with this session
         }
         long ttl = fields.nanos("ttl");
         Target container = open(label, ttl, fields);

@@ -11,7 +11,6 @@ import io.holdfast.protocol.v1.Inspection;
 import io.holdfast.protocol.v1.OpenCursor;
 import io.holdfast.protocol.v1.Parameters;
 import io.holdfast.protocol.v1.Query;
-import io.holdfast.protocol.v1.Reply;
 import io.holdfast.protocol.v1.Value;
 import io.holdfast.server.json.ValueReader;
 import io.holdfast.server.json.ValueWriter;
@@ -91,7 +90,7 @@ public final class ExactValues {
         ContentAdapter.requireNo(ValueRules.problem(entry.value()));
         Command put = ContentAdapter.build(command -> contents.put(command, entry.key(), entry.value(), 0))
                 .orElseThrow(() -> problem("has a kind whose contents cannot be set"));
-        Reply unused = requests.send(put).get();
+        var _ = requests.send(put).get();
     }
 
     /** Checks the entry first, so that a wrong one creates no object. */
@@ -101,7 +100,7 @@ public final class ExactValues {
                 .check(planned.contents(requests).orElseThrow(), entry);
         Command.Builder command = Command.newBuilder();
         command.getOpenBuilder().setName(name).setParameters(parameters);
-        Reply unused = requests.send(command.build()).get();
+        var _ = requests.send(command.build()).get();
     }
 
     private ContentAdapter contents(long cursor, boolean hasKey) {

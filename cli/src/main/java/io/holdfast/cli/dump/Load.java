@@ -40,7 +40,7 @@ public final class Load {
 
     /** Checks the whole file, then stores it, and returns the number of containers. */
     public long checkAndWrite(FileChannel file) throws IOException {
-        long unused = read(check, Channels.newInputStream(file.position(0)));
+        var _ = read(check, Channels.newInputStream(file.position(0)));
         check.obsolete().forEach(client::delete);
         return write(Channels.newInputStream(file.position(0)));
     }

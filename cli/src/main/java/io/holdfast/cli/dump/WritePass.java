@@ -167,7 +167,7 @@ final class WritePass implements Pass {
                 .build());
         window.add(object.line, object.line, 0, () -> {
             try {
-                Reply unused = reply.get();
+                var _ = reply.get();
             } catch (PermissionDeniedException expected) {
                 // The TTL of the creation stays.
             }

@@ -16,15 +16,15 @@ import java.util.List;
 import org.rocksdb.util.Environment;
 
 /**
- * One creation of a {@link ClassArchive}. Two JVMs record a training, one as the nodes and one as the commands. For AOT
- * caches, two more then convert the recordings.
+ * One creation of a {@link ClassArchive}. Two JVMs record a training, one as the nodes and one as the commands. Two more
+ * then convert the recordings.
  */
 final class ArchiveBuild {
     /** Upper bound on the time of the training, and on that of the conversion. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Duration of the load. Only an AOT cache keeps profiles. */
-    private static final int LOAD_SECONDS = ClassArchive.IS_AOT ? 4 : 0;
+    /** Duration of the load from which the profiles come. */
+    private static final int LOAD_SECONDS = 4;
 
     private final ClassArchive archive;
     private final List<Process> processes = new ArrayList<>();
@@ -39,7 +39,7 @@ final class ArchiveBuild {
     void run() throws IOException, InterruptedException {
         Files.writeString(archive.log(), "");
         List<Part> parts = List.of(
-                new Part(archive.file(), "io.holdfast.cli.NodeTraining", ClassArchive.IS_AOT),
+                new Part(archive.file(), "io.holdfast.cli.NodeTraining", true),
                 new Part(archive.ofCommands(), "io.holdfast.cli.CommandTraining", false));
         Path library = archive.libraries().resolve(Environment.getJniLibraryFileName("rocksdb"));
         List<Path> files = List.of(library, archive.ofCommands(), archive.file());
@@ -49,12 +49,11 @@ final class ArchiveBuild {
                 start(recording(part, folder), part.main(), folder.toString(), String.valueOf(LOAD_SECONDS));
             }
             await();
-            if (ClassArchive.IS_AOT) {
-                for (Part part : parts) {
-                    start(converting(part, folder));
-                }
-                await();
+
+            for (Part part : parts) {
+                start(converting(part, folder));
             }
+            await();
             unpack(library);
             for (Path file : files) {
                 FileTrees.syncEntry(next(file)); // the JVM does not check the content of an archive
@@ -84,15 +83,12 @@ final class ArchiveBuild {
     }
 
     private static List<String> recording(Part part, Path folder) {
-        String compilers = "-XX:TieredStopAtLevel=" + (part.hasProfiles() ? 4 : 1);
-        return ClassArchive.IS_AOT
-                ? List.of(
-                        compilers,
-                        "-XX:AOTMode=record",
-                        "-XX:AOTConfiguration=" + folder.resolve(part.main()),
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        part.hasProfiles() ? "-XX:+AOTRecordTraining" : "-XX:-AOTRecordTraining")
-                : List.of(compilers, "-XX:ArchiveClassesAtExit=" + next(part.file()));
+        return List.of(
+                "-XX:TieredStopAtLevel=" + (part.hasProfiles() ? 4 : 1),
+                "-XX:AOTMode=record",
+                "-XX:AOTConfiguration=" + folder.resolve(part.main()),
+                "-XX:+UnlockDiagnosticVMOptions",
+                part.hasProfiles() ? "-XX:+AOTRecordTraining" : "-XX:-AOTRecordTraining");
     }
 
     private static List<String> converting(Part part, Path folder) {

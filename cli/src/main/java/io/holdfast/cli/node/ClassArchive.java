@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Archives of the classes of a node and of the commands, with which both start faster. From Java 25 on, they are AOT
- * caches, which also have linked classes and the profiles of methods.
+ * AOT caches of a node and of the commands, with which both start faster. They have linked classes and the profiles of
+ * methods.
  *
  * <p>An archive fits one JVM and one list of jars, so a release cannot contain it. A JVM ignores the archive of another
  * one. But Java 25.0.3 runs the archived classes of a jar that has changed (JDK-8377932). So a key lists the jars, and
@@ -22,10 +22,6 @@ import java.util.regex.Pattern;
  * @param jars the start of the class path of a node; an archive cannot contain classes from folders
  */
 record ClassArchive(Path file, List<String> jars) {
-    static final boolean IS_AOT = Runtime.version().feature() >= 25;
-
-    private static final String TYPE = IS_AOT ? ".aot" : ".jsa";
-
     /** Options with which the operator decides about archives. The JVM refuses some of them beside an AOT cache. */
     private static final Pattern OWN_CHOICE = Pattern.compile("-Xshare|-XX:(Shared|AOT|ArchiveClasses|DumpLoaded)");
 
@@ -37,11 +33,11 @@ record ClassArchive(Path file, List<String> jars) {
                 .map(Path::of)
                 .filter(jar -> String.valueOf(jar.getFileName()).startsWith("holdfast-cli-"))
                 .findFirst()
-                .map(jar -> new ClassArchive(jar.toAbsolutePath().resolveSibling("node" + TYPE), jars));
+                .map(jar -> new ClassArchive(jar.toAbsolutePath().resolveSibling("node.aot"), jars));
     }
 
     Path ofCommands() {
-        return file.resolveSibling("commands" + TYPE);
+        return file.resolveSibling("commands.aot");
     }
 
     /** Returns the folder with the native library of RocksDB, which a node would otherwise unpack at each start. */
@@ -60,10 +56,7 @@ record ClassArchive(Path file, List<String> jars) {
                 || OWN_CHOICE.matcher(otherOptions).find()) {
             return List.of();
         }
-        String libraries = "-Djava.library.path=" + libraries();
-        return IS_AOT
-                ? List.of("-XX:AOTCache=" + file, "-Xlog:aot*=off", libraries)
-                : List.of("-XX:SharedArchiveFile=" + file, libraries);
+        return List.of("-XX:AOTCache=" + file, "-Xlog:aot*=off", "-Djava.library.path=" + libraries());
     }
 
     /** Returns whether the last attempt to create the archives was for this JVM and these jars. */

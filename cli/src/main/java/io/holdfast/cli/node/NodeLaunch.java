@@ -127,14 +127,8 @@ public final class NodeLaunch {
     }
 
     static List<String> readOptions(@Nullable String home) {
-        List<String> all = new ArrayList<>();
-        if (Runtime.version().feature() < 25) {
-            all.add("-XX:PerfDataSamplingInterval=1000"); // or jstat's counters wake a thread every 50 ms
-        }
-        all.addAll(read(home, "jvm.options"));
-        if (Runtime.version().feature() >= 24) {
-            all.addAll(read(home, "jvm-24.options"));
-        }
+        List<String> all = new ArrayList<>(read(home, "jvm.options"));
+        all.addAll(read(home, "jvm-24.options"));
         // An operator may have kept the folder of an earlier release, which lacks this file.
         boolean exists = home == null || Files.exists(Path.of(home, "conf", "jvm-linux.options"));
         if (exists && "Linux".equals(System.getProperty("os.name"))) {

@@ -43,7 +43,7 @@ final class PrivateNode {
         certificate.run();
         try {
             SSLContext.getDefault().createSSLEngine();
-            Object unused = SessionProto.getDescriptor();
+            var _ = SessionProto.getDescriptor();
             RocksLibrary.load(folder.resolve("library"));
         } catch (IOException | GeneralSecurityException e) {
             // The start of the node reports the failure.

@@ -110,7 +110,7 @@ public final class LockCommand extends ProgramSubcommand {
             Thread.sleep(SUSPENDED_CHECK_MILLIS);
         }
         if (client.state() == ConnectionState.LOST || client.sessionId() != session) {
-            CompletableFuture<?> unused = held.releaseAsync(); // a lock without an owner outlives the session
+            var _ = held.releaseAsync(); // a lock without an owner outlives the session
             throw new SessionLostException("The session was lost before the command could start.");
         }
         return held;

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             QueueCommand.Redrive.class
         })
 public final class QueueCommand extends CommandGroup {
-    private abstract static class QueueSubcommand extends ObjectSubcommand {
+    abstract static class QueueSubcommand extends ObjectSubcommand {
         /** Opens an existing queue with its own options. */
         final SharedQueue<Object> open(HoldfastClient client, ObjectInfo found) {
             if (!(found instanceof QueueInfo queue)) {

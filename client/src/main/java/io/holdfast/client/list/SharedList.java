@@ -119,6 +119,7 @@ public interface SharedList<E extends @Nullable Object> extends List<E>, SharedO
      *
      * @throws NoSuchElementException if the list is empty
      */
+    @Override
     E removeFirst();
 
     /** Removes the first element like {@link #removeFirst}, without blocking. */
@@ -129,6 +130,7 @@ public interface SharedList<E extends @Nullable Object> extends List<E>, SharedO
      *
      * @throws NoSuchElementException if the list is empty
      */
+    @Override
     E removeLast();
 
     /** Removes the last element like {@link #removeLast}, without blocking. */

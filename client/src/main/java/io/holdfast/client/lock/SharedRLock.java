@@ -37,7 +37,7 @@ public interface SharedRLock extends SharedMutex {
      * Returns a view of this lock with an owner that is not a thread. Every caller that uses the view is the same
      * owner.
      *
-     * @param ownerTag identifies the owner within this client. The tag of a thread is its {@link Thread#getId() id},
+     * @param ownerTag identifies the owner within this client. The tag of a thread is its {@link Thread#threadId() id},
      *     which is positive, so a negative number never collides with a thread
      */
     SharedRLock ownedBy(long ownerTag);

@@ -140,7 +140,7 @@ final class Host {
     }
 
     private static List<Object> globalState() {
-        TimeZone unused = TimeZone.getDefault(); // sets a property
+        var _ = TimeZone.getDefault(); // sets a property
         return List.of(
                 ManagementFactory.getPlatformMBeanServer().queryNames(null, null),
                 List.of(Security.getProviders()),

@@ -47,7 +47,7 @@ public final class RecoveryToken implements AutoCloseable {
         Verifier(Path data, LongSupplier nanoTime) {
             this.file = data.resolve(FILE);
             this.nanoTime = nanoTime;
-            boolean unused = read(Duration.ZERO);
+            var _ = read(Duration.ZERO);
         }
 
         /** Returns whether a token is valid. It reads the disk. */

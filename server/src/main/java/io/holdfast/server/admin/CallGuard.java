@@ -25,7 +25,6 @@ import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.statemachine.access.Policy;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Authenticates the calls of the client port, and checks their rights. A method that is not listed here needs the right
@@ -87,15 +86,11 @@ public final class CallGuard implements ServerInterceptor {
         ClientConnections.Origin origin = Objects.requireNonNull(ClientConnections.ofThisCall());
         Context context = Context.current();
         DeferredListener<Q> listener = new DeferredListener<>();
-        CompletableFuture<Void> unused = authenticator
-                .authenticate(origin.credentials(), policies.get())
-                .handle((login, failure) -> {
-                    Status status =
-                            failure != null ? statusOf(LoginException.of(failure)) : check(origin, login, method);
-                    listener.start(
-                            () -> status.isOk() ? start(context, login, call, headers, next) : refuse(call, status));
-                    return null;
-                });
+        var _ = authenticator.authenticate(origin.credentials(), policies.get()).handle((login, failure) -> {
+            Status status = failure != null ? statusOf(LoginException.of(failure)) : check(origin, login, method);
+            listener.start(() -> status.isOk() ? start(context, login, call, headers, next) : refuse(call, status));
+            return null;
+        });
         return listener;
     }
 

@@ -88,8 +88,7 @@ final class LimitedCalls {
         if (admit(caller, user, () -> closed.complete(null))) {
             CompletableFuture<T> result = begin.get();
             CompletableFuture<Void> answered = result.handle((value, failure) -> respond(caller, value, failure));
-            CompletableFuture<Void> unused =
-                    CompletableFuture.allOf(closed, answered).thenRun(() -> inFlight.release(user));
+            var _ = CompletableFuture.allOf(closed, answered).thenRun(() -> inFlight.release(user));
         }
     }
 
@@ -105,8 +104,8 @@ final class LimitedCalls {
         long user = CallGuard.user();
         if (admit(caller, user, () -> closed.complete(null))) {
             CompletableFuture<T> awaited = begin.get();
-            CompletableFuture<Void> unused = awaited.handle((value, failure) -> respond(caller, value, failure));
-            unused = closed.thenRun(() -> {
+            var _ = awaited.handle((value, failure) -> respond(caller, value, failure));
+            var _ = closed.thenRun(() -> {
                 inFlight.release(user);
                 leave.accept(awaited);
             });

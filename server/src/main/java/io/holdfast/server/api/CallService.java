@@ -63,8 +63,7 @@ final class CallService extends CallsGrpc.CallsImplBase {
         for (int i = 0; i < count; i++) {
             int index = i;
             CallRequest request = batch.getCalls(index);
-            CompletableFuture<Void> unused =
-                    run(caller(login, request.getAddress()), request).thenAccept(response -> out.send(index, response));
+            var _ = run(caller(login, request.getAddress()), request).thenAccept(response -> out.send(index, response));
         }
     }
 

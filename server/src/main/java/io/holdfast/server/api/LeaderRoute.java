@@ -16,7 +16,6 @@ import io.holdfast.server.gateway.stream.LeaderCalls;
 import io.holdfast.server.tls.PortTls;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +79,7 @@ final class LeaderRoute implements AutoCloseable {
                     ? call
                     : call.toBuilder().setWaitMillis(Math.max(1, millisLeft())).build();
             try {
-                CompletableFuture<Void> unused = (local.isServing()
-                                ? local.call(caller.login(), rest)
-                                : forward(caller, rest, mayWait))
+                var _ = (local.isServing() ? local.call(caller.login(), rest) : forward(caller, rest, mayWait))
                         .thenAcceptAsync(this::answered, caller.connection().eventLoop());
             } catch (RuntimeException e) {
                 answer.completeExceptionally(ApiError.of(e).uncertainIf(isUncertain));
@@ -95,8 +92,7 @@ final class LeaderRoute implements AutoCloseable {
                 failingSince = failures++ == 0 ? System.nanoTime() : failingSince;
                 int pause = Math.min(25 * failures, CHECK_MILLIS);
                 if (System.nanoTime() - failingSince < PATIENCE_NANOS && millisLeft() > pause) {
-                    Future<?> unused =
-                            caller.connection().eventLoop().schedule(this::next, pause, TimeUnit.MILLISECONDS);
+                    var _ = caller.connection().eventLoop().schedule(this::next, pause, TimeUnit.MILLISECONDS);
                     return;
                 }
             }
@@ -140,7 +136,7 @@ final class LeaderRoute implements AutoCloseable {
         Remote leader = remote;
         if (!isChecking && leader != null && !leader.calls.isIdle()) {
             isChecking = true;
-            Future<?> unused = loop.schedule(
+            var _ = loop.schedule(
                     () -> {
                         isChecking = false;
                         findLeader();

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -102,7 +101,7 @@ final class RemoteLeader implements AutoCloseable {
         if (inFlight.count(authorization) < MAX_IN_FLIGHT) {
             loop.execute(batch::stopFilling);
         } else {
-            Future<?> unused = loop.schedule(batch::stopFilling, FILL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = loop.schedule(batch::stopFilling, FILL_MILLIS, TimeUnit.MILLISECONDS);
         }
         return batch;
     }

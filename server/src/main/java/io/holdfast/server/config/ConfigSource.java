@@ -45,7 +45,7 @@ final class ConfigSource {
         Map<String, Yaml> entries = new LinkedHashMap<>(group.entries());
         overrides.forEach((name, value) -> known.stream()
                 .filter(key -> (name + "_").startsWith(variable(group, key) + "_"))
-                .max(Comparator.comparing(String::length)) // sessions-per-user is not below sessions
+                .max(Comparator.comparingInt(String::length)) // sessions-per-user is not below sessions
                 .ifPresent(key -> {
                     SourceLocation location = new SourceLocation(
                             Path.of(name), 0, group.location().at(key, 0).key());

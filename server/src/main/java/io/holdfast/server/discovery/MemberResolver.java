@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,7 @@ final class MemberResolver extends NameResolver.Factory {
     }
 
     private void resolve(NameResolver.Listener2 channel) {
-        CompletableFuture<?> unused = names.of(address.host()).whenComplete((found, failure) -> {
+        var _ = names.of(address.host()).whenComplete((found, failure) -> {
             if (failure != null) {
                 channel.onError(Status.UNAVAILABLE
                         .withDescription("the host '" + address.host() + "' cannot be resolved")

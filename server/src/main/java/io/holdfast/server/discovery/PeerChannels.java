@@ -16,7 +16,6 @@ import io.holdfast.tls.TlsContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Channels to the client ports of other nodes, one for each name. Safe for any thread. */
@@ -77,6 +76,6 @@ public final class PeerChannels implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         channels.values().forEach(open -> open.channel().close());
-        Future<?> unused = loop.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS); // after the calls have failed
+        var _ = loop.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS); // after the calls have failed
     }
 }

@@ -8,7 +8,6 @@ import io.holdfast.server.raft.RaftNode;
 import io.holdfast.server.threads.NodeThreads;
 import io.holdfast.server.threads.Ticker;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +80,7 @@ public final class Housekeeper implements AutoCloseable {
         stalls.start();
         compactions.start();
         disks.start();
-        ScheduledFuture<?> unused = slowTicks.scheduleWithFixedDelay(
+        var _ = slowTicks.scheduleWithFixedDelay(
                 safely(this::slowTick), SLOW_TICK_MILLIS, SLOW_TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 

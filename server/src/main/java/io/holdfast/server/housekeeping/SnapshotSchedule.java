@@ -136,7 +136,7 @@ final class SnapshotSchedule {
     private void begin(Supplier<CompletableFuture<?>> snapshot, long now) {
         running.set(true);
         attemptAt = now;
-        CompletableFuture<?> unused = snapshot.get().whenComplete((result, failure) -> {
+        var _ = snapshot.get().whenComplete((result, failure) -> {
             failed = failure != null;
             running.set(false);
             if (failure != null) {

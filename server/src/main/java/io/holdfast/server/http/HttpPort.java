@@ -140,7 +140,7 @@ public final class HttpPort implements AutoCloseable {
         listening.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
         // An event loop that stops while it runs tasks leaves its connections open.
         all.forEach(connection -> {
-            ChannelFuture unused = connection.close();
+            var _ = connection.close();
         });
         // NIO frees the port only when the event loop runs again.
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);

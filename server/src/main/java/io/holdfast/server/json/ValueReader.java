@@ -117,29 +117,24 @@ public record ValueReader(@Nullable ToLongFunction<String> ids) {
     /** Returns the value for a result of {@link #parse}, which it uses up. */
     public Value read(@Nullable Object json) {
         Value.Builder value = Value.newBuilder();
-        if (json == null) {
-            value.setNull(NullValue.NULL_VALUE);
-        } else if (json instanceof Boolean flag) {
-            value.setBoolean(flag);
-        } else if (json instanceof Double real) {
-            value.setReal(real);
-        } else if (json instanceof BigInteger big) {
-            value.setBigInteger(ByteString.copyFrom(big.toByteArray()));
-        } else if (json instanceof Number whole) {
-            value.setInteger(whole.longValue());
-        } else if (json instanceof List<?> elements) {
-            value.setList(list(elements));
-        } else if (json instanceof Map<?, ?> map) {
-            MapValue.Builder entries = value.getMapBuilder();
-            for (Object key : map.keySet()) {
-                if (ids != null && key instanceof String tag && tag.startsWith("$")) {
-                    return whole(map, fields -> tagged(tag, fields)).build();
+        switch (json) {
+            case null -> value.setNull(NullValue.NULL_VALUE);
+            case Boolean flag -> value.setBoolean(flag);
+            case Double real -> value.setReal(real);
+            case BigInteger big -> value.setBigInteger(ByteString.copyFrom(big.toByteArray()));
+            case Number whole -> value.setInteger(whole.longValue());
+            case List<?> elements -> value.setList(list(elements));
+            case Map<?, ?> map -> {
+                MapValue.Builder entries = value.getMapBuilder();
+                for (Object key : map.keySet()) {
+                    if (ids != null && key instanceof String tag && tag.startsWith("$")) {
+                        return whole(map, fields -> tagged(tag, fields)).build();
+                    }
                 }
+                map.forEach((key, each) ->
+                        entries.addEntriesBuilder().setKey(read(key)).setValue(read(each)));
             }
-            map.forEach(
-                    (key, each) -> entries.addEntriesBuilder().setKey(read(key)).setValue(read(each)));
-        } else {
-            value.setText(Fields.asText(json));
+            default -> value.setText(Fields.asText(json));
         }
         return value.build();
     }

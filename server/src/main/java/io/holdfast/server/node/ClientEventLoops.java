@@ -86,7 +86,7 @@ final class ClientEventLoops implements AutoCloseable {
         this.accepting = new MultiThreadIoEventLoopGroup(1, NodeThreads.forEventLoops("accepting-" + node), handlers());
         this.serving =
                 new MultiThreadIoEventLoopGroup(LOOPS, NodeThreads.forEventLoops("clients-" + node), handlers()) {
-                    /** gRPC calls this method for a connection that has its event loop already. */
+                    // gRPC calls this method for a connection that has its event loop already.
                     @Override
                     public ChannelFuture register(Channel connection) {
                         return connection.newSucceededFuture();
@@ -155,7 +155,7 @@ final class ClientEventLoops implements AutoCloseable {
             return null;
         }
         open.incrementAndGet();
-        ChannelFuture unused = connection.closeFuture().addListener(closed -> {
+        var _ = connection.closeFuture().addListener(closed -> {
             open.decrementAndGet();
             connections.closed(peer, known);
         });
@@ -192,15 +192,15 @@ final class ClientEventLoops implements AutoCloseable {
             connection.pipeline().addFirst(new ConnectionWatch(known, metrics));
             plain.ifPresentOrElse(service -> service.accept(connection, toGrpc), toGrpc);
         }));
-        ChannelFuture unused = loop.register(connection);
+        var _ = loop.register(connection);
         Future<?> deadline = loop.schedule(() -> closeIfUnused(connection, known), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
-        unused = connection.closeFuture().addListener(closed -> deadline.cancel(false));
+        var _ = connection.closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
     private static HandshakeQueue handshakesOf(EventLoop loop) {
         // Unlike execute, this lets the loop poll its sockets between the tasks.
         return new HandshakeQueue(turn -> {
-            Future<?> unused = loop.schedule(turn, 0, TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(turn, 0, TimeUnit.NANOSECONDS);
         });
     }
 
@@ -212,20 +212,19 @@ final class ClientEventLoops implements AutoCloseable {
     }
 
     private static void closeSoon(Channel connection) {
-        Future<?> unused =
-                connection.eventLoop().schedule(() -> close(connection), CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = connection.eventLoop().schedule(() -> close(connection), CLOSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Bypasses the HTTP/2 handler, which would first wait for the streams to end. */
     private static void close(Channel connection) {
         ChannelHandlerContext first = connection.pipeline().firstContext();
-        ChannelFuture unused = first == null ? connection.close() : first.close();
+        var _ = first == null ? connection.close() : first.close();
     }
 
     /** Stops the threads without a grace period. */
     @Override
     public void close() {
-        Future<?> unused = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         accepting
                 .shutdownGracefully(0, 1, TimeUnit.SECONDS)
                 .awaitUninterruptibly(1, TimeUnit.SECONDS); // frees the port

@@ -85,8 +85,8 @@ public final class GuestNode implements AutoCloseable {
     /** Loads libraries on the thread that would only wait, while the owner loads RocksDB. */
     private static void preload() {
         Admission.loadDescriptors();
-        Object unused = Epoll.isAvailable();
-        unused = ManagementFactory.getPlatformMBeanServer();
+        var _ = Epoll.isAvailable();
+        var _ = ManagementFactory.getPlatformMBeanServer();
     }
 
     private void own() {
@@ -100,7 +100,7 @@ public final class GuestNode implements AutoCloseable {
                     running.isolate(); // the thread that has failed may have been too early, or without memory
                 }
                 if (cause instanceof OutOfMemoryError) { // Ratis cannot repeat its closing, so wait for room
-                    byte[] unused = new byte[ROOM_BYTES];
+                    var _ = new byte[ROOM_BYTES];
                 }
                 running.close(Duration.ofDays(1));
             });

@@ -28,8 +28,8 @@ public final class PrivateNetty {
             }
         });
         try {
-            Object unused = PlatformDependent.isJfrEnabled();
-            unused = DefaultChannelId.newInstance();
+            var _ = PlatformDependent.isJfrEnabled();
+            var _ = DefaultChannelId.newInstance();
         } finally {
             added.forEach(System::clearProperty);
         }

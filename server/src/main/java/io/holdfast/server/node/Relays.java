@@ -24,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -116,7 +115,7 @@ final class Relays {
         CompletableFuture<InetSocketAddress> address =
                 names.of(target.host()).thenApply(found -> new InetSocketAddress(found.get(0), target.port()));
         if (!address.isDone()) {
-            Future<?> unused = loop.schedule(() -> address.cancel(false), CONNECT_SECONDS, TimeUnit.SECONDS);
+            var _ = loop.schedule(() -> address.cancel(false), CONNECT_SECONDS, TimeUnit.SECONDS);
         }
         return address;
     }

@@ -234,7 +234,7 @@ final class SnapshotFolder implements StateMachineStorage {
                 }
             }
         }
-        snapshots.sort(Comparator.comparing(path -> at(path).getIndex()));
+        snapshots.sort(Comparator.comparingLong(path -> at(path).getIndex()));
         return snapshots;
     }
 

@@ -136,7 +136,7 @@ public final class SnapshotWriter implements AutoCloseable {
                 KeptLog.in(group.log()).purgeIndex(snapshot, log.getNextIndex() - 1, progress.confirmedByResponding());
         RetainedSegments retained = RetainedSegments.in(group.log());
         try {
-            CompletableFuture<Long> unused = log.purge(index);
+            var _ = log.purge(index);
         } finally {
             AFTER_PURGE.execute(retained::close);
         }

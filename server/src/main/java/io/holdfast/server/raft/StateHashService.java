@@ -157,8 +157,7 @@ public final class StateHashService {
         }
         Set<Wait> all = waiting.remove(index);
         if (all != null) {
-            CompletableFuture<Digests> unused =
-                    result.whenComplete((hash, failure) -> all.forEach(wait -> end(wait.hash(), hash, failure)));
+            var _ = result.whenComplete((hash, failure) -> all.forEach(wait -> end(wait.hash(), hash, failure)));
         }
         return result;
     }

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -183,7 +182,7 @@ public final class ClusterConnection implements AutoCloseable {
 
     private static void requireAuthenticated(ListenableFuture<NodeStatus> done) {
         try {
-            NodeStatus unused = Futures.getDone(done);
+            var _ = Futures.getDone(done);
         } catch (ExecutionException e) {
             Status status = Status.fromThrowable(e);
             if (status.getCode() == Status.Code.UNAUTHENTICATED) {
@@ -345,6 +344,6 @@ public final class ClusterConnection implements AutoCloseable {
     @Override
     public void close() {
         members.forEach(MemberRoute::close);
-        Future<?> unused = loop.shutdownGracefully();
+        var _ = loop.shutdownGracefully();
     }
 }

@@ -76,6 +76,7 @@ public final class ReconnectingChannel extends Channel implements AutoCloseable 
         };
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same channel
     private synchronized void ended(ManagedChannel used, long began, Status.Code code) {
         if (used == current && code != Status.Code.CANCELLED) {
             wasUnavailable = code == Status.Code.UNAVAILABLE;

@@ -64,7 +64,7 @@ final class StatusPoll {
         List<Request> requests = routes.stream().map(Request::new).toList();
         try {
             while (step(requests)) {
-                boolean unused = events.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = events.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
             }
         } finally {
             requests.forEach(Request::settle);
@@ -99,7 +99,7 @@ final class StatusPoll {
     /** Returns whether a call has failed for a reason that another connection would not remove. */
     private static boolean isRefused(ListenableFuture<?> call, MemberConnection connection) {
         try {
-            Object unused = call.isDone() ? Futures.getDone(call) : null;
+            var _ = call.isDone() ? Futures.getDone(call) : null;
             return false;
         } catch (ExecutionException e) {
             Status.Code code = Status.fromThrowable(e).getCode();

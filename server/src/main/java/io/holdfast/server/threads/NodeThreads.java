@@ -80,7 +80,7 @@ public final class NodeThreads {
     /** Returns an executor with one thread for periodic tasks. */
     public static ScheduledExecutorService scheduler(String name) {
         return scoped(new ScheduledThreadPoolExecutor(1, factory(name)) {
-            /** Reports an error, which would end a periodic task without a trace. */
+            // Reports an error, which would end a periodic task without a trace.
             @Override
             protected void afterExecute(Runnable task, @Nullable Throwable unused) {
                 if (task instanceof Future<?> result && result.isDone() && !result.isCancelled()) {
@@ -125,6 +125,6 @@ public final class NodeThreads {
 
     /** Runs a task that does not block after a delay, on the timer thread of all nodes. */
     public static void onTimer(Duration delay, Runnable task) {
-        Future<?> unused = TIMER.schedule(task, delay.toNanos(), NANOSECONDS);
+        var _ = TIMER.schedule(task, delay.toNanos(), NANOSECONDS);
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.server.tls;
 
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -49,7 +48,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
             open = true;
         } catch (SSLException e) {
             onFailure.accept(e);
-            ChannelFuture unused = context.close();
+            var _ = context.close();
         }
     }
 
@@ -68,7 +67,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
         if (open) {
             context.fireExceptionCaught(cause);
         } else {
-            ChannelFuture unused = context.close();
+            var _ = context.close();
         }
     }
 }

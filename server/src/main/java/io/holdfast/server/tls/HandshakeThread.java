@@ -2,7 +2,6 @@
 package io.holdfast.server.tls;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.holdfast.server.threads.NodeThreads;
 import java.time.Duration;
 import java.util.Comparator;
@@ -44,7 +43,7 @@ final class HandshakeThread {
     /** Returns the executor for the tasks of one connection. The end of the connection drops its waiting task. */
     Executor of(Channel connection) {
         AtomicReference<@Nullable Task> last = new AtomicReference<>();
-        ChannelFuture unused = connection.closeFuture().addListener(closed -> {
+        var _ = connection.closeFuture().addListener(closed -> {
             Task task = last.get();
             if (task != null) {
                 thread.remove(task);

@@ -166,7 +166,7 @@ public final class PortTls {
     private static void linger(Socket socket) {
         try {
             socket.setSoTimeout(LINGER_MILLIS);
-            byte[] unused = socket.getInputStream().readNBytes(64 << 10);
+            var _ = socket.getInputStream().readNBytes(64 << 10);
         } catch (IOException e) {
             // The caller reports the failure of the handshake.
         }

@@ -387,7 +387,7 @@ final class Replicator extends LogAppenderBase {
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         link.close();
-        CompletableFuture<LifeCycle.State> unused = super.stopAsync();
+        var _ = super.stopAsync();
         control.stop();
         return CompletableFuture.completedFuture(LifeCycle.State.CLOSED);
     }

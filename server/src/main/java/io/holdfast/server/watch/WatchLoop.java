@@ -13,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -227,7 +226,7 @@ final class WatchLoop {
     /** Netty polls the sockets before a scheduled task, but not before one that another task has submitted. */
     private void later(Runnable task, long nanos) {
         try {
-            Future<?> unused = eventLoop.schedule(task, nanos, TimeUnit.NANOSECONDS);
+            var _ = eventLoop.schedule(task, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             hasCalls = false;
         }

@@ -110,10 +110,10 @@ class AuthenticatorTest {
         CompletableFuture<Boolean> busy = new CompletableFuture<>();
         CompletableFuture<Boolean> gate = new CompletableFuture<>();
         try (PasswordChecks checks = new PasswordChecks("n1", () -> 0)) {
-            CompletableFuture<Boolean> unused = checks.run("attacker", () -> busy.complete(true) && gate.join());
+            var _ = checks.run("attacker", () -> busy.complete(true) && gate.join());
             busy.join();
             for (int i = 0; i < PasswordChecks.QUEUED; i++) {
-                unused = checks.run("attacker", () -> false);
+                var _ = checks.run("attacker", () -> false);
             }
 
             assertThatThrownBy(() -> checks.run("attacker", () -> false)).hasMessageContaining("too many passwords");

@@ -43,7 +43,7 @@ final class Http implements AutoCloseable {
         }
 
         void ok() {
-            String unused = get("");
+            var _ = get("");
         }
 
         /** Returns the status, the code, and the field or the bound of an error without an effect. */

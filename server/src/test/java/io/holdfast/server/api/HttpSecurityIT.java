@@ -60,7 +60,7 @@ class HttpSecurityIT {
         }
         change("add_user { name: 'ann' add_roles: 'team' }");
         change("add_user { name: 'bob' add_roles: 'team' }");
-        Caller unused = with(token("ann"));
+        var _ = with(token("ann"));
     }
 
     @AfterAll

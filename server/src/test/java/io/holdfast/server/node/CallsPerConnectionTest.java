@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the limit of concurrent calls of one connection ({@link Node#CALLS_PER_CONNECTION}). */
+/** Tests the limit of concurrent calls of one connection ({@code Node.CALLS_PER_CONNECTION}). */
 @Tag("slow")
 class CallsPerConnectionTest {
     private static final long PATIENCE_SECONDS = 30;

@@ -177,7 +177,7 @@ class RatisFilesTest extends RatisTests {
             assertThat(registry.get("holdfast.log.fsync").timer().count()).isPositive();
 
             CompletableFuture<?> sync = holdSync();
-            CompletableFuture<?> unused = group.server.appendEntriesAsync(
+            var _ = group.server.appendEntriesAsync(
                     group.entries(group.last(), 1, 1).build());
             group.machine.await("flush");
             eventually(

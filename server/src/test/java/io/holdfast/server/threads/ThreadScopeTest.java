@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class ThreadScopeTest {
     void errorOfAPeriodicTask_isReported_andTheEndStopsItsPool() {
         Error full = new OutOfMemoryError("seeded");
         NodeThreads.create(scope, "creator", () -> {
-                    Future<?> unused = NodeThreads.scheduler("periodic")
+                    var _ = NodeThreads.scheduler("periodic")
                             .scheduleWithFixedDelay(
                                     () -> {
                                         throw full;

@@ -48,7 +48,7 @@ class OwnCertificatesTest {
     private Path crl;
     private TlsConfig config;
 
-    private enum Flaw {
+    enum Flaw {
         EXPIRED("expired at"),
         NOT_YET_VALID("is not valid before"),
         REVOKED("is revoked"),

@@ -70,7 +70,7 @@ class TlsFailuresTest {
 
     private static LocalCluster cluster;
 
-    private enum Flaw {
+    enum Flaw {
         EXPIRED("expired at"),
         NOT_YET_VALID("is not valid before"),
         WRONG_CA("is from the CA 'CN=foreign', which is not trusted"),

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -156,7 +155,7 @@ class ReplicatorTest {
         List<RaftPeer> four = new ArrayList<>(group.division.getRaftConf().getCurrentPeers());
         four.add(group.n4.peer);
 
-        CompletableFuture<?> unused = group.server.setConfigurationAsync(
+        var _ = group.server.setConfigurationAsync(
                 new SetConfigurationRequest(group.client, ScriptedGroup.SELF, group.id, group.nextCall(), four));
         Request toLearner = group.n4.entries.nextOfRaft();
         assertThat(unconfirmedNanos(toLearner)).isEqualTo(Replicator.NEVER_CONFIRMED);

@@ -225,7 +225,7 @@ public final class ScriptedGroup {
     /** Appends entries of a size on n1 as the leader, without a wait. */
     public void submit(int count, int bytes) throws IOException {
         for (int i = 0; i < count; i++) {
-            CompletableFuture<?> unused = submit(Message.valueOf(ByteString.copyFrom(new byte[bytes])), nextCall());
+            var _ = submit(Message.valueOf(ByteString.copyFrom(new byte[bytes])), nextCall());
         }
     }
 

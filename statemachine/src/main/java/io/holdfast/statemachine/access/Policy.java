@@ -204,7 +204,7 @@ public final class Policy {
         for (String role : user == null ? List.<String>of() : user.getRolesList()) {
             grants.add(roles.getOrDefault(role, Role.getDefaultInstance()).getGrantsList());
         }
-        return grants;
+        return List.copyOf(grants);
     }
 
     /**

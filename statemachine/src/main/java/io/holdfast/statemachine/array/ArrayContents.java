@@ -160,7 +160,7 @@ public final class ArrayContents extends ContentAdapter {
         Value fitted = codec().typecode().fit(cell).value();
         requireNo(fitted != null ? null : "a cell does not fit the typecode " + array.getTypecode());
         if (Objects.requireNonNull(fitted).hasReal() && !cell.hasReal()) {
-            double unused = Reals.parse(CellType.integer(cell).toString()); // refuses a loss of digits
+            var _ = Reals.parse(CellType.integer(cell).toString()); // refuses a loss of digits
         }
         return codec().encode(fitted);
     }

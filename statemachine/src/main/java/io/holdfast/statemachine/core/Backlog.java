@@ -50,6 +50,7 @@ final class Backlog {
     }
 
     /** Applies the remaining items of earlier entries, then the entry's items, as far as there is work for them. */
+    @SuppressWarnings("ReferenceEquality") // a singleton
     void apply(LogEntry entry, ApplyListener listener) {
         MetaRow.Builder meta = context.meta();
         long first = meta.getItemsReceived();

@@ -103,7 +103,7 @@ public final class Feeds {
                 end = prefixKey(Quotas.commonPrefix(name, feed.getName())).next();
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static Key prefixKey(String prefix) {

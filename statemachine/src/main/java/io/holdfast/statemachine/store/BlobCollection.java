@@ -96,7 +96,7 @@ final class BlobCollection {
                 folder.toFile().listFiles((parent, name) -> name.endsWith(".blob")), new File[0]);
         Arrays.sort(
                 blobs,
-                Comparator.comparing((File blob) -> blob.getName().length()).thenComparing(File::getName));
+                Comparator.comparingInt((File blob) -> blob.getName().length()).thenComparing(File::getName));
         long left = bytes;
         int fitting = 0;
         while (fitting < blobs.length && blobs[fitting].length() <= left) {

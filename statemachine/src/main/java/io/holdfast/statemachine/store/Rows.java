@@ -90,7 +90,7 @@ public final class Rows implements View {
     public Supplier<View> copy(StoreReader snapshot) {
         List<Store.Change> uncommitted = Arrays.asList(changes.toArray());
         return () -> {
-            Rows copy = new Rows(snapshot, unused -> {}, new RowCache(0, 0));
+            Rows copy = new Rows(snapshot, _ -> {}, new RowCache(0, 0));
             copy.setVersion(ClusterVersions.LATEST);
             uncommitted.forEach(copy.changes::put);
             return copy;

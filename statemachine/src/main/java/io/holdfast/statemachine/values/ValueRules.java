@@ -262,7 +262,7 @@ public final class ValueRules {
         }
         List<ObjectId> references = new ArrayList<>();
         collect(value, references);
-        return references;
+        return List.copyOf(references);
     }
 
     private static void collect(Value value, List<ObjectId> references) {

@@ -157,7 +157,7 @@ public final class QueueGenerator implements KindGenerator {
                 commands.add(QueueDsl.receive(queue, 1, 0L));
                 commands.add(QueueDsl.giveBack(queue, List.of(model.last + 1))); // unless another put comes first
             }
-            return commands;
+            return List.copyOf(commands);
         }
         List<Value> full = Collections.nCopies((int) Math.max(1, parameters.getMaxsize()), TestValues.integer(2));
         return List.of(QueueDsl.clear(queue), one, QueueDsl.put(queue, full, 20L), one);

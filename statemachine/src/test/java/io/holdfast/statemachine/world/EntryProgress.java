@@ -51,7 +51,7 @@ final class EntryProgress {
 
     /** Called when that number of items is applied. Phases that the entry has skipped share this snapshot. */
     void applied(long count) {
-        ProgressSnapshot now = items.computeIfAbsent(count, unused -> note());
+        ProgressSnapshot now = items.computeIfAbsent(count, _ -> note());
         beforeItems = beforeItems == null ? now : beforeItems;
         afterEnds = afterEnds == null ? now : afterEnds;
         afterTimers = afterTimers == null ? now : afterTimers;

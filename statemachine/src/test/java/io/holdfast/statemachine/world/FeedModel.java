@@ -54,7 +54,7 @@ final class FeedModel {
             return;
         }
         world.done(reply -> {
-            long created = since.computeIfAbsent(feed, unused -> reply.getRevision());
+            long created = since.computeIfAbsent(feed, _ -> reply.getRevision());
             return Reply.newBuilder()
                     .setSubscribed(Subscribed.newBuilder()
                             .setSince(created)

@@ -91,6 +91,7 @@ final class ModelSnapshot {
     }
 
     /** Compares identities, because a nested collection may have been replaced by an equal one. */
+    @SuppressWarnings("ReferenceEquality") // unchanged elements are the same objects
     private static boolean areSame(List<?> before, Collection<?> now) {
         Iterator<?> each = now.iterator();
         return before.size() == now.size() && before.stream().allMatch(element -> element == each.next());

@@ -120,7 +120,7 @@ class ConsoleApiIT {
         many.forEach(app::event);
         app.dict("b/z/large").put("k", "v".repeat(9_000));
         app.dict("b/small");
-        var unused = app.event("b/many/355").awaitAsync();
+        var _ = app.event("b/many/355").awaitAsync();
         app.election("b/chair").campaign("app-1");
 
         assertThat(browse(ops, "b/", "", "name")).containsExactly("b/many/", "b/z/", "b/chair", "b/small");
@@ -304,8 +304,7 @@ class ConsoleApiIT {
             app.lock("left").acquire();
             other.lock("right").acquire();
             assertThat(ops.get("problems")).doesNotContain("DEADLOCK");
-            var unused =
-                    List.of(app.lock("right").acquireAsync(), other.lock("left").acquireAsync());
+            var _ = List.of(app.lock("right").acquireAsync(), other.lock("left").acquireAsync());
             Await.until(() -> ops.get("problems").contains("DEADLOCK"), Administrator.PATIENCE);
             assertThat(viewer.get("problems")).doesNotContain("DEADLOCK");
         }

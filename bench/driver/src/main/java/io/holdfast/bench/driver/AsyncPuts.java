@@ -26,7 +26,7 @@ final class AsyncPuts {
         for (var each = keys.iterator(); each.hasNext() && !failed.isDone() && System.nanoTime() - began < nanos; ) {
             room.acquire();
             long start = System.nanoTime();
-            var unused = put.begin(each.nextInt(), value).whenComplete((result, failure) -> {
+            var _ = put.begin(each.nextInt(), value).whenComplete((result, failure) -> {
                 if (failure != null) {
                     failed.completeExceptionally(failure);
                 }

@@ -10,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Threads that make the calls of all benchmarks of a cluster. Thread-safe. */
@@ -32,7 +31,7 @@ public final class Callers {
         CompletableFuture<LoadLoop> started = new CompletableFuture<>();
         CompletionService<Long> ended = new ExecutorCompletionService<>(threads);
         for (Driver.Call call : calls) {
-            Future<Long> unused = ended.submit(() -> {
+            var _ = ended.submit(() -> {
                 ready.countDown();
                 return started.join().run(call, inRounds);
             });
@@ -53,7 +52,7 @@ public final class Callers {
     public void recover(Driver.Call put) throws InterruptedException {
         CountDownLatch acknowledged = new CountDownLatch(1);
         do {
-            Future<?> unused = threads.submit(() -> {
+            var _ = threads.submit(() -> {
                 put.run();
                 acknowledged.countDown();
                 return true;

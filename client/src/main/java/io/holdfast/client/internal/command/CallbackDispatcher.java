@@ -75,7 +75,7 @@ public final class CallbackDispatcher {
         dispatch(
                 () -> complete(future, () -> reader.apply(answer.get())),
                 rejection -> complete(future, () -> {
-                    R unused = answer.get(); // throws the refusal of the cluster
+                    var _ = answer.get(); // throws the refusal of the cluster
                     throw new CallbackRejectedException(rejection);
                 }));
     }

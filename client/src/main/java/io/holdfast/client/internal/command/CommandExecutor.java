@@ -75,7 +75,7 @@ public final class CommandExecutor {
      * @throws IllegalArgumentException if the lock is in another cluster
      */
     public CommandExecutor guardedBy(LockHandle held) {
-        long unused = context.idOf(held.lock());
+        var _ = context.idOf(held.lock());
         CommandExecutor guarded = guarded(held::guard);
         Session owner = held instanceof SessionOwned owned ? owned.owner() : null;
         return owner == null ? guarded : guarded.boundTo(owner);
@@ -192,7 +192,7 @@ public final class CommandExecutor {
                 keeper.later(() -> executeInBackground(command), RETRY_NANOS);
             }
         });
-        PendingRequest unused = session().submit(unguarded, false); // last, so that nothing can fail after it was sent
+        var _ = session().submit(unguarded, false); // last, so that nothing can fail after it was sent
     }
 
     // ---- queries ------------------------------------------------------------------------------------

@@ -46,6 +46,6 @@ public final class ReadCursor implements AutoCloseable {
     @Override
     public void close() {
         Query.Builder query = Query.newBuilder().setCursor(number).setCloseCursor(CloseCursor.getDefaultInstance());
-        PendingRequest unused = session.submit(PendingRequest.cursorQuery(query), false);
+        var _ = session.submit(PendingRequest.cursorQuery(query), false);
     }
 }

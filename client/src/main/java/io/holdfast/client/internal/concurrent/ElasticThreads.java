@@ -118,6 +118,6 @@ public final class ElasticThreads implements Executor {
     /** Finishes the current tasks, and waits at most this long for them. */
     public void close(long nanos) {
         pool.shutdown();
-        boolean unused = threads.awaitEnd(nanos);
+        var _ = threads.awaitEnd(nanos);
     }
 }

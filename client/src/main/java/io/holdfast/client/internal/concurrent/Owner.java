@@ -57,7 +57,7 @@ public final class Owner {
         }
 
         void run(Runnable stage) {
-            boolean unused = call(() -> {
+            boolean _ = call(() -> {
                 stage.run();
                 return true;
             });
@@ -79,12 +79,12 @@ public final class Owner {
     /** Returns the number by which the cluster identifies the owner of the calling code within its session. */
     public static long currentTag() {
         Owner task = CURRENT.get();
-        return task != null ? task.tag : Thread.currentThread().getId();
+        return task != null ? task.tag : Thread.currentThread().threadId();
     }
 
     /** Runs a task in the calling thread, as an owner that holds nothing and ends with the task. */
     public static void runAsNew(Runnable task) {
-        boolean unused = callAsNew(() -> {
+        boolean _ = callAsNew(() -> {
             task.run();
             return true;
         });

@@ -22,7 +22,7 @@ public final class StackSpace {
      * @throws StackOverflowError otherwise; nothing has changed
      */
     public static void requireToSend() {
-        long unused = descend(TO_SEND, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
+        var _ = descend(TO_SEND, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
 
     /**
@@ -31,7 +31,7 @@ public final class StackSpace {
      * @throws StackOverflowError otherwise; nothing has changed
      */
     public static void requireToQueue() {
-        long unused = descend(TO_QUEUE, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
+        var _ = descend(TO_QUEUE, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
 
     /**
@@ -40,7 +40,7 @@ public final class StackSpace {
      * @throws StackOverflowError otherwise; nothing has changed
      */
     public static void requireToWait() {
-        long unused = descend(2 * TO_QUEUE, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
+        var _ = descend(2 * TO_QUEUE, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
 
     /** Returns whether the stack has room to send requests. */

@@ -130,7 +130,7 @@ final class CacheState<K, V> {
         while (end == null && denial == null && isBehind(wanted, preferred) && left > 0) {
             long begun = System.nanoTime();
             try {
-                long unused = advanced.awaitNanos(Math.min(left, CHECK_NANOS));
+                var _ = advanced.awaitNanos(Math.min(left, CHECK_NANOS));
             } catch (InterruptedException e) {
                 interrupted = true;
             }
@@ -159,7 +159,7 @@ final class CacheState<K, V> {
 
     /** Returns all entries of a state that includes the writes of this client. */
     Baseline<CacheView<K, V>> view() {
-        return read(unused -> new Baseline<>(currentView(), revision));
+        return read(_ -> new Baseline<>(currentView(), revision));
     }
 
     private CacheView<K, V> currentView() {
@@ -319,7 +319,7 @@ final class CacheState<K, V> {
 
     void addListener(CacheListener<K, V> listener, Executor threads) {
         CacheNotifier<K, V> notifier = new CacheNotifier<>(listener, threads);
-        boolean unused = readAfter(0, all -> {
+        boolean _ = readAfter(0, all -> {
             notifier.add(currentView().entries.stream()
                     .map(entry -> new CachedChange<K, V>(null, entry, EntryChange.Cause.INITIAL, revision))
                     .toList());

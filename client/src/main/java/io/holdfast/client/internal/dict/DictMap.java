@@ -223,7 +223,7 @@ abstract class DictMap<K, V> extends AbstractMap<K, V> implements SharedDict<K, 
     public CompletableFuture<CachedDict<K, V>> cachedAsync(CacheOptions options) {
         CompletableFuture<CachedDict<K, V>> loading = executor.callbacks().supplyAsync(() -> cached(options));
         CompletableFuture<CachedDict<K, V>> result = new CallFuture<>();
-        CompletableFuture<?> unused = loading.whenComplete((cache, error) -> {
+        CompletableFuture<?> _ = loading.whenComplete((cache, error) -> {
             if (error != null) {
                 result.completeExceptionally(error);
             } else if (!result.complete(cache)) {

@@ -132,7 +132,7 @@ final class RemoteCachedDict<K, V> extends AbstractMap<K, V> implements CachedDi
                 .unbound()
                 .query(Subscriptions.withRevision(dict.requests().size()))
                 .revision();
-        boolean unused = state.readAfter(revision, entries -> true);
+        boolean _ = state.readAfter(revision, entries -> true);
         updater.wasCurrentAt(begun);
     }
 

@@ -92,7 +92,7 @@ final class RemoteRegistration implements Registration {
 
     CompletableFuture<Registration> beginAsync() {
         CompletableFuture<Registration> future = executor.executeAsync(firstWrite());
-        CompletableFuture<?> unused = future.exceptionally(failure -> {
+        CompletableFuture<?> _ = future.exceptionally(failure -> {
             abandon(); // no caller has the registration, but the write may take effect
             return this;
         });
@@ -167,7 +167,7 @@ final class RemoteRegistration implements Registration {
         TypedQuery<DictFound> query = new TypedQuery<>(
                 requests.get(place.key(), found -> true).query(),
                 answer -> answer.getDict().getFound());
-        CompletableFuture<?> unused = executor.onOwnThreads()
+        CompletableFuture<?> _ = executor.onOwnThreads()
                 .boundTo(session)
                 .queryAsync(query)
                 .whenComplete((found, error) -> {
@@ -209,7 +209,7 @@ final class RemoteRegistration implements Registration {
             Command.Builder put =
                     requests.putIfAbsent(place.key(), value, DictReply::getDone).command();
             try {
-                CompletableFuture<?> unused = executor.onOwnThreads()
+                CompletableFuture<?> _ = executor.onOwnThreads()
                         .boundTo(session)
                         .executeAsync(new TypedCommand<>(put, reply -> reply))
                         .whenComplete((reply, error) -> {

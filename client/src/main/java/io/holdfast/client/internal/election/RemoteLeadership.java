@@ -73,7 +73,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
                 .setAwaitEnd(ElectionAwaitEnd.newBuilder().setToken(token));
         try {
             // Any completion ends the term: without this wait, the leader would not learn that it is deposed.
-            CompletableFuture<Boolean> unused = executor.awaitAsync(WaitCommand.of(
+            CompletableFuture<Boolean> _ = executor.awaitAsync(WaitCommand.of(
                             WaitPolicy.SIGNAL, WaitCommand.UNBOUNDED, nanos -> {}, () -> election.command(awaitEnd))
                     .recordedBy((completion, of) -> end()));
             check(isLate);
@@ -86,7 +86,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
 
     private void check(BooleanSupplier isLate) {
         if (begun.isDone()) {
-            boolean unused = isLeader();
+            var _ = isLeader();
         } else if (isConnected()) {
             lateAnswers = session.lateAnswers();
             begun.complete(true);
@@ -152,7 +152,7 @@ final class RemoteLeadership<V> implements Leadership<V> {
 
     @Override
     public void awaitEnd() throws InterruptedException {
-        boolean unused = awaitEnd(Duration.ofNanos(Long.MAX_VALUE));
+        var _ = awaitEnd(Duration.ofNanos(Long.MAX_VALUE));
     }
 
     @Override

@@ -137,7 +137,7 @@ final class RepeatedCampaign<V> implements Candidacy {
         if (term != null) {
             current = null;
             term.end();
-            boolean unused = call(() -> listener.onLost(term));
+            boolean _ = call(() -> listener.onLost(term));
             term.giveBack();
             startLater();
         }

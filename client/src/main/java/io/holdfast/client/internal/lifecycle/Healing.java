@@ -164,7 +164,7 @@ public final class Healing implements Lifecycle {
 
     /** Ends without a failure, because the program has closed the owner. */
     public void close() {
-        boolean unused = finish(null);
+        var _ = finish(null);
     }
 
     private synchronized boolean finish(@Nullable Throwable reason) {
@@ -206,7 +206,7 @@ public final class Healing implements Lifecycle {
     @Override
     public void onFailure(Consumer<? super Throwable> listener) {
         Objects.requireNonNull(listener, "listener");
-        CompletableFuture<?> unused = failure.thenAcceptAsync(reason -> report(listener, reason), threads);
+        CompletableFuture<?> _ = failure.thenAcceptAsync(reason -> report(listener, reason), threads);
     }
 
     private void report(Consumer<? super Throwable> listener, Throwable reason) {

@@ -121,7 +121,7 @@ final class ConditionAwait extends ConditionCaller implements OpenReleases.Relea
      */
     private void doubt(LockHold granted) {
         doubtful = granted;
-        CompletableFuture<?> unused = lock.executor()
+        CompletableFuture<?> _ = lock.executor()
                 .queryAsync(lock.isCurrent(granted.token()))
                 .thenAccept(isCurrent -> {
                     synchronized (open) {

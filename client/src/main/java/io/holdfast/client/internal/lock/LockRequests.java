@@ -250,7 +250,7 @@ final class LockRequests {
 
     /** Removes an open release after a query, whose answer follows the outcomes of all earlier commands. */
     void closeLater(HeldLocks.Key key, long position) {
-        CompletableFuture<?> unused = executor.queryAsync(isCurrent(ANY_GRANT))
+        CompletableFuture<?> _ = executor.queryAsync(isCurrent(ANY_GRANT))
                 .whenComplete((answer, error) -> heldLocks.openReleases().remove(key, position));
     }
 

@@ -189,7 +189,7 @@ public final class RemoteCondition extends RemoteObject<ConditionInfo> implement
         } else if (error instanceof RuntimeException e
                 && !(e instanceof CancellationException)
                 && !(e instanceof CallbackRejectedException)) {
-            CompletableFuture<Void> unused = waiting.failedAsync(e).thenAccept(failure -> {
+            CompletableFuture<Void> _ = waiting.failedAsync(e).thenAccept(failure -> {
                 if (!result.completeExceptionally(failure)) {
                     waiting.giveBack();
                 }

@@ -261,14 +261,14 @@ abstract sealed class QueueCollection<E> extends AbstractQueue<E> implements Sha
     @Override
     public boolean remove(@Nullable Object item) {
         Value wanted = lookup(item);
-        QueueRemoved removed = QueueRemoved.getDefaultInstance();
-        while (wanted != null) {
-            removed = requests.executor().execute(requests.remove(wanted, removed.getNext()));
-            if (removed.getNext() == 0) {
-                return removed.getDone();
-            }
+        if (wanted == null) {
+            return false;
         }
-        return false;
+        QueueRemoved removed = QueueRemoved.getDefaultInstance();
+        do {
+            removed = requests.executor().execute(requests.remove(wanted, removed.getNext()));
+        } while (removed.getNext() != 0);
+        return removed.getDone();
     }
 
     @Override

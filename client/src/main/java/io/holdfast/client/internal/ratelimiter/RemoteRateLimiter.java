@@ -73,7 +73,7 @@ public final class RemoteRateLimiter extends RemoteObject<RateLimiterInfo> imple
 
     @Override
     public void acquire(int permits) throws InterruptedException {
-        boolean unused = take(command(permits, null));
+        var _ = take(command(permits, null));
     }
 
     @Override

@@ -227,7 +227,7 @@ public final class SessionKeeper implements AutoCloseable {
 
     /** Runs a task that does not block when the client is closed, or now if it is closed already. */
     public void whenEnded(Runnable task) {
-        CompletableFuture<?> unused = ended.thenRun(task);
+        var _ = ended.thenRun(task);
     }
 
     /** Creates the exception for calls after the client was closed. */

@@ -66,6 +66,6 @@ final class SessionThread {
 
     /** Waits until the thread has ended. An interrupt does not end the wait, and the interrupt status is kept. */
     void awaitEnd(long nanos) {
-        boolean unused = threads.awaitEnd(nanos);
+        var _ = threads.awaitEnd(nanos);
     }
 }

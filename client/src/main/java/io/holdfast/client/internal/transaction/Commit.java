@@ -100,6 +100,7 @@ final class Commit {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same grant
     private boolean ends(int index, Grant grant) {
         Grant ofStep = steps.get(index).grant();
         return ofStep != null && ofStep.identity() == grant.identity();

@@ -2,7 +2,6 @@
 package io.holdfast.client.internal.transaction;
 
 import io.holdfast.client.internal.session.Completion;
-import io.holdfast.protocol.v1.Reply;
 import java.util.function.Consumer;
 
 /**
@@ -16,7 +15,7 @@ import java.util.function.Consumer;
 public record Grant(Object identity, Runnable begin, Runnable ended, Consumer<RuntimeException> failed) {
     void record(Completion completion) {
         try {
-            Reply unused = completion.reply();
+            var _ = completion.reply();
         } catch (RuntimeException e) {
             failed.accept(e);
             return;

@@ -146,7 +146,7 @@ public final class OptimisticAttempt implements Attempt {
 
     private boolean isDenied(Query query) {
         try {
-            Answer unused = executor.beginQuery(query.toBuilder()).get();
+            var _ = executor.beginQuery(query.toBuilder()).get();
             return false;
         } catch (IndexOutOfBoundsException | ObjectDeletedException e) {
             return false;

@@ -9,7 +9,6 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -148,7 +147,7 @@ final class StreamCall<Q, R> extends ClientCall<Q, R> implements PlainOffer.Resu
         Listener<R> listener = waiting;
         waiting = null;
         if (socket != null) {
-            ChannelFuture unused = socket.close();
+            var _ = socket.close();
         }
         if (listener != null) {
             listener.onClose(status, new Metadata());

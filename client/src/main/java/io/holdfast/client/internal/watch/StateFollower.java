@@ -70,7 +70,7 @@ public final class StateFollower implements WatchHandle, PushedWatch.Sink {
             long loaded = copy.load();
             if (!healing.hasEnded()) {
                 revision = loaded;
-                PushedWatch unused = watches.push(spec.startingAfter(loaded), this);
+                var _ = watches.push(spec.startingAfter(loaded), this);
             }
         } catch (PermissionDeniedException e) {
             copy.denied(e);

@@ -42,7 +42,7 @@ public final class Subscriptions {
      */
     public <T> Baseline<T> baseline(WatchSpec spec, Supplier<Baseline<T>> read) {
         return inAnySession(() -> {
-            Reply unused = executor.execute(subscribe(spec));
+            var _ = executor.execute(subscribe(spec));
             return read.get();
         });
     }

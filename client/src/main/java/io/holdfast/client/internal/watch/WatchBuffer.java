@@ -80,6 +80,7 @@ final class WatchBuffer {
     }
 
     /** Lets the source receive its next message, now or as soon as there is room. */
+    @SuppressWarnings("ReferenceEquality") // only the current source counts
     void requestMessage(Source from) {
         lock.lock();
         try {
@@ -107,6 +108,7 @@ final class WatchBuffer {
     }
 
     /** Adds a complete response. Ignores it if its source was replaced. */
+    @SuppressWarnings("ReferenceEquality") // only the current source counts
     void add(Source from, WatchResponse response, OptionalLong currentAt) {
         End last;
         boolean hasNews;

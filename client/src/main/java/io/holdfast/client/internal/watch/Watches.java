@@ -237,7 +237,7 @@ public final class Watches implements AutoCloseable {
         running.forEach(watch -> watch.buffer.end(CLIENT_CLOSED, true));
         unfinished.forEach(buffer -> buffer.end(CLIENT_CLOSED, true));
         control.shutdown();
-        boolean unused = controlThread.awaitEnd(CLOSE_NANOS);
+        var _ = controlThread.awaitEnd(CLOSE_NANOS);
         synchronized (links) {
             links.close();
         }

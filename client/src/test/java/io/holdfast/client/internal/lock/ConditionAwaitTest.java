@@ -70,7 +70,7 @@ class ConditionAwaitTest {
         ConditionAwait waiting = new ConditionAwait(lock, ((RemoteMutex) lock).requests());
         WaitCommand<?> wait = waiting.begin(condition.id(), WaitCommand.UNBOUNDED, ConditionWoken::getHow);
         if (isSent) {
-            CompletableFuture<?> unused = waiting.executor().awaitAsync(wait);
+            var _ = waiting.executor().awaitAsync(wait);
             cluster.await(() -> cluster.waiters("condition") == 1);
         }
         return waiting;
@@ -125,6 +125,7 @@ class ConditionAwaitTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // two calls
     void refusal_byTheFullQueueOfTheClient_keepsTheLock() throws Exception {
         disconnect();
         CompletableFuture<?> queued = CompletableFuture.allOf(condition.signalAllAsync(), condition.signalAllAsync());

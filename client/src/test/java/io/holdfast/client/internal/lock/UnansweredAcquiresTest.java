@@ -148,7 +148,7 @@ class UnansweredAcquiresTest {
     void wait_leavesTheNextGrantAlone_inAnyOrderOfReading() throws Exception {
         CompletableFuture<LockHandle> first = lock.acquireAsync();
         CompletableFuture<LockHandle> second = lock.acquireAsync();
-        CompletableFuture<?> unused = condition.awaitAsync();
+        var _ = condition.awaitAsync();
         Runnable firstReply = replies.take();
         LockHandle next = read(second);
         firstReply.run();
@@ -162,7 +162,7 @@ class UnansweredAcquiresTest {
         useLockWithoutOwner();
         LockHandle earlier = others().acquire();
         CompletableFuture<LockHandle> acquired = lock.acquireAsync();
-        CompletableFuture<?> unused = condition.awaitAsync();
+        var _ = condition.awaitAsync();
         LockHandle next = read(acquired);
         assertThat(next.token()).isGreaterThan(earlier.token());
         assertThat(lock.isLocked()).isTrue();
@@ -258,7 +258,7 @@ class UnansweredAcquiresTest {
     private CompletableFuture<LockHandle> grantBehindATimeout() throws InterruptedException {
         LockHandle others = others().acquire();
         cluster.delayResults(client, true);
-        CompletableFuture<?> unused = lock.tryAcquireAsync(Duration.ZERO);
+        var _ = lock.tryAcquireAsync(Duration.ZERO);
         CompletableFuture<LockHandle> acquired = lock.acquireAsync();
         cluster.await(() -> cluster.waiters(lock.name()) == 1);
         others.release();
@@ -292,7 +292,7 @@ class UnansweredAcquiresTest {
         useLockWithoutOwner();
         LockHandle earlier = lock.acquire();
         CompletableFuture<LockHandle> acquired = unanswered(lock::acquireAsync);
-        CompletableFuture<?> unused = unanswered(earlier::releaseAsync);
+        CompletableFuture<?> _ = unanswered(earlier::releaseAsync);
         assertFollows(condition.awaitAsync(), read(acquired));
     }
 
@@ -330,7 +330,7 @@ class UnansweredAcquiresTest {
         CompletableFuture<?> firstWoken = condition.awaitAsync();
         cluster.delayResults(client, true);
         CompletableFuture<LockHandle> second = lock.acquireAsync();
-        CompletableFuture<?> unused = condition.signalAsync(1);
+        var _ = condition.signalAsync(1);
         CompletableFuture<?> secondWoken = condition.awaitAsync();
         cluster.await(() -> cluster.received.stream()
                         .filter(sent -> sent.getCondition().hasWait())

@@ -182,7 +182,7 @@ final class Holds {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause instanceof ResourceExhaustedException) {
                 CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
-                    CompletableFuture<?> unused = giveBack(handle);
+                    var _ = giveBack(handle);
                 });
             }
         });

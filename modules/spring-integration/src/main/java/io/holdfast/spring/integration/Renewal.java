@@ -37,15 +37,15 @@ final class Renewal {
         CompletableFuture<Boolean> due = new CompletableFuture<>();
         next = due;
         long stopsBefore = stops;
-        CompletableFuture<?> unused = due.thenRun(() -> renew(stopsBefore, lease));
+        var _ = due.thenRun(() -> renew(stopsBefore, lease));
         long millis = Math.max(LEAST_MILLIS, TimeUnit.MILLISECONDS.convert(lease) / 3);
-        unused = due.completeOnTimeout(true, millis, TimeUnit.MILLISECONDS);
+        var _ = due.completeOnTimeout(true, millis, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void renew(long stopsBefore, Duration lease) {
         if (stops == stopsBefore && !holder.hasEnded()) {
             keep(lease);
-            CompletableFuture<?> unused = handle.extendLeaseAsync(lease).whenComplete((nothing, failure) -> {
+            CompletableFuture<?> _ = handle.extendLeaseAsync(lease).whenComplete((nothing, failure) -> {
                 Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                 if (cause instanceof IllegalMonitorStateException
                         || cause instanceof ObjectDeletedException

@@ -53,7 +53,7 @@ public final class Admission {
 
     /** Loads the descriptors and classes that any command needs, which takes about 300 ms. */
     public static void loadDescriptors() {
-        Object unused = Command.getDefaultInstance().getAllFields();
+        var _ = Command.getDefaultInstance().getAllFields();
     }
 
     /**
@@ -64,7 +64,7 @@ public final class Admission {
         for (FieldDescriptor operation :
                 Command.getDescriptor().getOneofs().get(0).getFields()) {
             Object empty = Command.getDefaultInstance().getField(operation);
-            boolean unused = UnknownFields.areIn(
+            var _ = UnknownFields.areIn(
                     Command.newBuilder().setField(operation, empty).build());
         }
     }

@@ -221,6 +221,6 @@ public final class SessionLeases {
         }
         expired.addAll(fresh);
         expired.sort(null);
-        return expired;
+        return List.copyOf(expired);
     }
 }

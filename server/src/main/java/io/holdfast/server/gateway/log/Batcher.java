@@ -287,8 +287,7 @@ public final class Batcher implements AutoCloseable {
         if (next.isEntry()) {
             metrics.appending(next.batch());
         }
-        CompletableFuture<Void> unused =
-                submit(next).whenComplete((nothing, failure) -> completed(next, began, failure));
+        var _ = submit(next).whenComplete((nothing, failure) -> completed(next, began, failure));
     }
 
     /** Converts an exception into a failed future. If it ended the thread, this leader would append nothing more. */

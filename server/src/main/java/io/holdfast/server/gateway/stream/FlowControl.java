@@ -141,7 +141,8 @@ final class FlowControl {
             open.forEach(stream -> ofUsers.merge(stream.identity.caller().user(), stream.unsentBytes(), Long::sum));
             Comparator<SessionStream> byUser = Comparator.comparing(
                     stream -> ofUsers.getOrDefault(stream.identity.caller().user(), 0L));
-            Optional<SessionStream> largest = largest(stream -> true, byUser.thenComparing(SessionStream::unsentBytes));
+            Optional<SessionStream> largest =
+                    largest(stream -> true, byUser.thenComparingLong(SessionStream::unsentBytes));
             if (largest.isEmpty() || largest.get().unsentBytes() == 0) {
                 return;
             }
@@ -164,7 +165,9 @@ final class FlowControl {
      */
     void endStalled(long now) {
         if (queuedBytes() >= limits.queuedBytes() && totals.waiting().get() >= limits.queuedBytes() / 2) {
-            largest(stream -> stream.isStalled(now, STALLED_NANOS), Comparator.comparing(SessionStream::waitingBytes))
+            largest(
+                            stream -> stream.isStalled(now, STALLED_NANOS),
+                            Comparator.comparingLong(SessionStream::waitingBytes))
                     .ifPresent(stream -> stream.endSlow(
                             QUEUED,
                             "The client has read no results for " + (now - stream.readAt()) / 1_000_000

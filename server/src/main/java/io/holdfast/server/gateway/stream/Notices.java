@@ -92,7 +92,7 @@ final class Notices {
             } else if (now - listener.sentAt >= WAITING_NANOS) {
                 listener.awaitsRound = true;
                 // A leader that was replaced without noticing it must not keep the client from its successor.
-                Runnable unused = confirmations.add(term, () -> stillWaits(listener));
+                var _ = confirmations.add(term, () -> stillWaits(listener));
             }
         }
     }

@@ -56,7 +56,7 @@ final class Overruns {
 
     /** Notes that an entry has left a command in the backlog. */
     void waits(SessionId session, WindowShare.Window window) {
-        Overrun overrun = sessions.computeIfAbsent(session, unused -> new Overrun(window));
+        Overrun overrun = sessions.computeIfAbsent(session, _ -> new Overrun(window));
         overrun.window = window;
         overrun.waiting++;
     }

@@ -89,21 +89,20 @@ final class RequestBatch implements Batcher.Batch, LogBatch.Listener {
 
     @Override
     public void add(GatewayRequest request) {
-        if (request instanceof GatewayRequest.Append append) {
-            append(append);
-        } else if (request instanceof GatewayRequest.SessionOpening opening) {
-            if (opening.begin().getAsBoolean()) {
-                addItem(opening.item());
+        switch (request) {
+            case GatewayRequest.Append append -> append(append);
+            case GatewayRequest.SessionOpening opening -> {
+                if (opening.begin().getAsBoolean()) {
+                    addItem(opening.item());
+                }
             }
-        } else if (request instanceof GatewayRequest.GarbageCollection collection) {
-            addItem(collection.item());
-            collections.add(collection.result());
-        } else if (request instanceof StreamRequest.CursorRequest cursor) {
-            cursors.add(cursor);
-        } else if (request instanceof GatewayRequest.CommitCallback callback) {
-            callbacks.add(callback);
-        } else {
-            reads.add(new PositionedRequest(entry.getItemsCount(), request));
+            case GatewayRequest.GarbageCollection collection -> {
+                addItem(collection.item());
+                collections.add(collection.result());
+            }
+            case StreamRequest.CursorRequest cursor -> cursors.add(cursor);
+            case GatewayRequest.CommitCallback callback -> callbacks.add(callback);
+            default -> reads.add(new PositionedRequest(entry.getItemsCount(), request));
         }
     }
 

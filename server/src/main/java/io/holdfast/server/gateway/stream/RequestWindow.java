@@ -301,6 +301,6 @@ final class RequestWindow implements WindowShare.Window {
     /** Closes the window, and runs an action when no thread can forward a further command. */
     void closeThen(Runnable action) {
         close();
-        CompletableFuture<Void> unused = stopped.thenRun(action);
+        var _ = stopped.thenRun(action);
     }
 }

@@ -9,7 +9,6 @@ import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.SessionRow;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Checks the credentials of session streams when they begin, and again while they are open. Safe for any thread. */
 final class StreamLogins {
@@ -29,7 +28,7 @@ final class StreamLogins {
             continueAs(stream.identity.login(), stream, action);
             return;
         }
-        CompletableFuture<Login> unused = authenticator
+        var _ = authenticator
                 .authenticate(stream.identity.credentials(), policy)
                 .whenComplete((login, failure) -> {
                     if (failure != null) {

@@ -53,7 +53,7 @@ class ReferenceCountTest {
             name -> false);
 
     /** Command of one kind that stores the given values. */
-    private record Storing(String name, Function<List<Value>, Command> command) {
+    record Storing(String name, Function<List<Value>, Command> command) {
         @Override
         public String toString() {
             return name;

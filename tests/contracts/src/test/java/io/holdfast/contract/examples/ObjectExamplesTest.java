@@ -181,7 +181,7 @@ class ObjectExamplesTest {
         stations.removeIf(station -> station.startsWith("m"));
         String last = stations.at(-1); // "park": negative indexes count from the end
         List<String> lastTwo = stations.slice(-2, Integer.MAX_VALUE, 1); // ["bridge", "park"]
-        stations.sort(Comparator.comparing(String::length));
+        stations.sort(Comparator.comparingInt(String::length));
         // end
         assertThat(last).isEqualTo("park");
         assertThat(lastTwo).containsExactly("bridge", "park");

@@ -339,7 +339,7 @@ class SharedListTest {
         assertThat(list.sliceAsync(-2, Integer.MAX_VALUE, 1).get()).containsExactly(1L, 3L);
         list.replaceAllAsync(element -> (long) element + 1).get();
         assertThat(ofOther).containsExactly(6L, 7L, 2L, 4L);
-        list.sortAsync(Comparator.comparing(element -> (long) element)).get();
+        list.sortAsync(Comparator.comparingLong(element -> (long) element)).get();
         assertThat(list.removeSliceAsync(0, 1, 1).get()).isTrue();
         assertThat(list.removeIfAsync(element -> element.equals(6L)).get()).isTrue();
         assertThat(list.removeAllAsync(List.of(8L)).get()).isFalse();

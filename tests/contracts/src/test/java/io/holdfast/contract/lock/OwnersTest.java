@@ -96,7 +96,7 @@ class OwnersTest {
         SharedQueue<Object> queue = client.queue(shared.name());
         BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
         for (int i = 0; i < TASKS; i++) {
-            var unused = queue.takeAsync().thenRun(() -> admitted.add(lock.tryLock()));
+            var _ = queue.takeAsync().thenRun(() -> admitted.add(lock.tryLock()));
             queue.put("go");
 
             assertThat(admitted.poll(1, TimeUnit.MINUTES)).isEqualTo(i == 0);
@@ -109,9 +109,9 @@ class OwnersTest {
         BlockingQueue<Boolean> admitted = new LinkedBlockingQueue<>();
         CompletableFuture<Object> taken = queue.takeAsync();
         for (CompletableFuture<?> gate : List.of(taken, taken.thenApply(item -> item))) {
-            CompletableFuture<?> unused = gate.thenRun(() -> admitted.add(lock.tryLock()));
-            unused = gate.handle((item, error) -> admitted.add(lock.tryLock()));
-            unused = gate.thenCompose(item -> lock.tryAcquireAsync(Duration.ZERO))
+            var _ = gate.thenRun(() -> admitted.add(lock.tryLock()));
+            var _ = gate.handle((item, error) -> admitted.add(lock.tryLock()));
+            var _ = gate.thenCompose(item -> lock.tryAcquireAsync(Duration.ZERO))
                     .thenAccept(held -> admitted.add(held != null));
         }
         queue.put("go");
@@ -184,8 +184,8 @@ class OwnersTest {
             oneThread.execute(
                     () -> { // so the future is incomplete until it has both stages
                         CompletableFuture<?> released = group.releaseAsync();
-                        CompletableFuture<?> unused = released.thenRun(() -> admitted.add(same.tryLock()));
-                        unused = released.thenRun(() -> admitted.add(same.tryLock()));
+                        var _ = released.thenRun(() -> admitted.add(same.tryLock()));
+                        var _ = released.thenRun(() -> admitted.add(same.tryLock()));
                     });
 
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> admitted.size() == 2);

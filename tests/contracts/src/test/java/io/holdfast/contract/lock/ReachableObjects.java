@@ -36,14 +36,14 @@ final class ReachableObjects {
     }
 
     private static Object[] elements(Object object) {
-        if (object instanceof Map<?, ?> map) {
-            return new Object[] {map.keySet().toArray(), map.values().toArray()};
-        } else if (object instanceof Collection<?> collection) {
-            return collection.toArray();
-        } else if (object instanceof AtomicReference<?> reference) {
-            return new Object[] {reference.get()};
-        }
-        return object instanceof Object[] array ? array : new Object[0];
+        return switch (object) {
+            case Map<?, ?> map ->
+                new Object[] {map.keySet().toArray(), map.values().toArray()};
+            case Collection<?> collection -> collection.toArray();
+            case AtomicReference<?> reference -> new Object[] {reference.get()};
+            case Object[] array -> array;
+            case null, default -> new Object[0];
+        };
     }
 
     private static void addFields(Object object, Deque<Object> open) throws IllegalAccessException {

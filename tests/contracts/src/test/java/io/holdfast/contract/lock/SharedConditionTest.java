@@ -54,7 +54,7 @@ class SharedConditionTest {
             LockWaits.RLOCK.forCondition(),
             LockWaits.UNOWNED_LOCK.forCondition());
 
-    private abstract static class OnTheCluster extends ConditionContract {
+    abstract static class OnTheCluster extends ConditionContract {
         private final SharedMutex lock;
         private final SharedCondition condition;
 

@@ -187,7 +187,7 @@ class SharedLockTest extends LockContract {
         assertThat(seen.holdCount()).isEqualTo(1);
         assertThat(seen.holder().clientName()).isEqualTo("one");
         assertThat(seen.holder().session()).isEqualTo(shared.client().sessionId());
-        assertThat(seen.holder().tag()).isEqualTo(Thread.currentThread().getId());
+        assertThat(seen.holder().tag()).isEqualTo(Thread.currentThread().threadId());
         assertThat(seen.heldFor()).isBetween(Duration.ZERO, Duration.ofMinutes(1));
         assertThat(seen.waiters().first())
                 .singleElement()

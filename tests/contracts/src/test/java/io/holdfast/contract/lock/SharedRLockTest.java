@@ -185,7 +185,7 @@ class SharedRLockTest extends ReentrantContract {
         assertThat(seen.onDeadlock()).isEqualTo(DeadlockPolicy.REFUSE);
         assertThat(seen.holdCount()).isEqualTo(2);
         assertThat(seen.token()).isEqualTo(lock.token());
-        assertThat(seen.holder().tag()).isEqualTo(Thread.currentThread().getId());
+        assertThat(seen.holder().tag()).isEqualTo(Thread.currentThread().threadId());
         lock.unlock();
         lock.unlock();
     }

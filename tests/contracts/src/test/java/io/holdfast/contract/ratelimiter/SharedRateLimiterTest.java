@@ -47,6 +47,7 @@ class SharedRateLimiterTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // two calls
     void delayedPermits_arrive_andTheirKeyLeavesNothing() throws Exception {
         SharedRateLimiter limiter = shared.client().newRateLimiter(Rate.of(1, Duration.ofMillis(20)));
         CompletableFuture.allOf(limiter.acquireAsync(1), limiter.acquireAsync(1))

@@ -140,7 +140,7 @@ class ProgramFaultsTest {
             SharedSemaphore semaphore = client.boundedSemaphore(name + "/semaphore", 1);
             LockHandle held = lock.acquire();
             semaphore.acquire();
-            LockHandle unused = rlock.acquire();
+            var _ = rlock.acquire();
             List<CompletableFuture<?>> refused =
                     List.of(condition.awaitAsync(), lock.acquireAsync(), semaphore.acquireAsync());
             Await.until(() -> lock.getQueueLength() == 1 && semaphore.getQueueLength() == 1 && condition.hasWaiters());

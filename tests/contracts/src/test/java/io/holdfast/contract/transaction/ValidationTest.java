@@ -137,7 +137,7 @@ class ValidationTest {
         assertOrderCounts(
                 map -> dict.put("k", map),
                 see -> dict.computeIfPresent("k", (key, old) -> {
-                    Object unused = see.apply(old);
+                    var _ = see.apply(old);
                     return null;
                 }));
     }

@@ -87,7 +87,7 @@ public final class EtcdDriver implements Driver {
         ByteSequence key = bytes(name);
         store.put(key, VALUE).get();
         return value -> {
-            var unused = store.put(key, ByteSequence.from(value));
+            var _ = store.put(key, ByteSequence.from(value));
         };
     }
 

@@ -28,6 +28,7 @@ public final class RedisDriver implements Driver {
     }
 
     @Override
+    @SuppressWarnings("LockNotBeforeTry") // nothing happens under the lock
     public Driver.Call open(Operation operation, String name) {
         return switch (operation) {
             case LOCK, CONTENDED -> {
