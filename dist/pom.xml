@@ -258,9 +258,9 @@
                       <arg>-XX:+DisplayVMOutputToStderr</arg>
                       <arg>-Xlog:all=off:stdout</arg>
                       <arg>-Xlog:all=warning,cds*=off,pagesize=off:stderr</arg>
-                      <!-- conf/jvm-24.options, in a form that Java 17 accepts too. -->
+                      <!-- conf/jvm-24.options -->
                       <arg>--enable-native-access=ALL-UNNAMED</arg>
-                      <arg>-Dsun.misc.unsafe.memory.access=allow</arg>
+                      <arg>--sun-misc-unsafe-memory-access=allow</arg>
                       <!-- `holdfast lock` needs it to pass on real-time signals. -->
                       <arg>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
                       <arg>-Dholdfast.config=/etc/holdfast/holdfast.yaml</arg>

@@ -99,6 +99,7 @@ final class Balancer implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same socket
     private void pass(Link link, Socket from, Socket to) {
         boolean isRequest = from == link.client;
         byte[] buffer = new byte[8 << 10];

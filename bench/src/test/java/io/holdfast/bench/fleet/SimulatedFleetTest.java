@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(120)
 class SimulatedFleetTest {
+    @SuppressWarnings("InlineFormatString") // too long for its test
     private static final String YAML = """
             cluster: fleet
             disk: {low: 2MiB, critical: 1MiB}

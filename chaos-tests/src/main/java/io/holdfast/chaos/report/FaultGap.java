@@ -43,7 +43,7 @@ record FaultGap(Operation fault, long longestMillis, long resumedMillis) {
             gaps.add(new FaultGap(
                     fault, longest(acknowledged, fault.start(), recovered) / 1_000_000, resumed / 1_000_000));
         }
-        return gaps;
+        return List.copyOf(gaps);
     }
 
     private static long longest(NavigableSet<Long> acknowledged, long from, long until) {

@@ -37,7 +37,7 @@ record OutlastSessionFault(Duration ttl, Duration requestedDuration, Duration li
             Await.until(
                     Duration.ofMinutes(1), () -> client.state() == ConnectionState.LOST, "a client keeps its session");
 
-            var again = lock.tryAcquireAsync(Duration.ZERO); // JDK 17 and 25 read different nullness for its type
+            var again = lock.tryAcquireAsync(Duration.ZERO);
             CompletableFuture<Long> answeredAt = again.thenApply(handle -> System.nanoTime());
             long resumed = System.nanoTime();
             bed.restore();

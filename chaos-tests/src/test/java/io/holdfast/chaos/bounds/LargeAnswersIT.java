@@ -38,7 +38,7 @@ class LargeAnswersIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Objects that are opened once, so that concurrent calls do not wait for an opening. */
-    private record Containers(
+    record Containers(
             SharedDict<Long, byte[]> dict,
             SharedList<byte[]> list,
             SharedQueue<byte[]> queue,

@@ -3,7 +3,6 @@ package io.holdfast.cli.common;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.holdfast.client.object.SharedObject;
@@ -23,9 +22,7 @@ import org.jspecify.annotations.Nullable;
  * their exact form come from {@code ValueWriter}.
  */
 public final class Json {
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .build();
+    private static final JsonFactory JSON = new JsonFactory();
     private static final JsonFormat.Printer MESSAGES = JsonFormat.printer()
             .preservingProtoFieldNames()
             .alwaysPrintFieldsWithNoPresence()

@@ -2,7 +2,6 @@
 package io.holdfast.server.json;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.Fingerprints;
 import io.holdfast.protocol.text.Printable;
@@ -116,7 +115,7 @@ public final class ValueWriter {
     }
 
     private void real(double real) {
-        String text = NumberOutput.toString(real, true); // JDK 17 prints 2e23 as 1.9999999999999998E23
+        String text = Double.toString(real);
         long bits = Double.doubleToRawLongBits(real);
         if (Double.isFinite(real)) {
             out.append(text);

@@ -23,7 +23,7 @@ public final class ThreadScope extends ThreadGroup {
 
     private final Set<ExecutorService> pools = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** Null after the end. Java 17 keeps each group for ever, and the group must not keep its node. */
+    /** Null after the end. Shared threads that began in this group keep it, and it must not keep its node. */
     private volatile @Nullable Consumer<Error> onError;
 
     /** @param onError receives each error that has ended a thread or a task, apart from stack overflows */

@@ -48,7 +48,6 @@ final class Scenario {
         try (LocalNodes nodes = new LocalNodes()) {
             System.setProperty("holdfast.config", folder.resolve("one.yaml").toString());
             System.setProperty("java.class.path", ""); // `up` would archive the classes of the jars
-            System.setProperty("jdk.console", "java.base"); // JDK 22 to 24 have a console even without a terminal
             System.setIn(new ByteArrayInputStream("a password of root\n".getBytes(UTF_8)));
             scenario.run(nodes);
         } finally {
