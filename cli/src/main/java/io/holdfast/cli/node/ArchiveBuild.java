@@ -16,8 +16,8 @@ import java.util.List;
 import org.rocksdb.util.Environment;
 
 /**
- * One creation of a {@link ClassArchive}. Two JVMs record a training, one as the nodes and one as the commands. Two more
- * then convert the recordings.
+ * One creation of a {@link ClassArchive}. Two JVMs record a training, one as the nodes and one as the commands. Two
+ * more then convert the recordings.
  */
 final class ArchiveBuild {
     /** Upper bound on the time of the training, and on that of the conversion. */

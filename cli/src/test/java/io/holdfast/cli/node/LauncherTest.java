@@ -71,7 +71,8 @@ class LauncherTest {
         "get, JAVA_TOOL_OPTIONS, -XX:+UseG1GC -Xms512m -XX:+UseLargePages -XX:+PrintCommandLineFlags",
         "get, _JAVA_OPTIONS, -XX:+UseParallelGC -Xms512m -Xlog:gc",
         "get, JDK_JAVA_OPTIONS, --show-version",
-        "lock, JDK_JAVA_OPTIONS, -XX:+UseG1GC -verbose:gc -XX:+UseLargePages"
+        "lock, JDK_JAVA_OPTIONS, -XX:+UseG1GC -verbose:gc -XX:+UseLargePages",
+        "lock, JAVA_TOOL_OPTIONS, -XX:+PrintGCDetails"
     })
     void standardOutput_hasOnlyTheData_whateverTheOptions(String command, String variable, String options)
             throws IOException {
@@ -143,18 +144,19 @@ class LauncherTest {
         assertThat(NodeLaunch.readOptions(home.toString())).contains("-Xmx512m");
     }
 
-    @ParameterizedTest
-    @CsvSource({"17, true", "24, true", "25, false"})
-    void samplingOfCounters_isSlowed_ifTheJvmHasIt(int version, boolean isSlowed) throws IOException {
-        write("jdk/release", "JAVA_VERSION=\"" + version + "\"\n");
-
-        assertThat(launch("node", "").contains("-XX:PerfDataSamplingInterval=")).isEqualTo(isSlowed);
+    @Test
+    void ownFileForTheLogOfCollections_isKept() throws IOException {
+        assertThat(launch("lock", Map.of("JAVA_TOOL_OPTIONS", "-verbose:gc -Xloggc:gc.log")))
+                .contains("io.holdfast.cli.Main")
+                .doesNotContain("-Xloggc:stderr");
     }
 
     @Test
     void version_comesFromTheReleaseFile_orElseFromTheJvm() throws IOException {
         write("jdk/release", "JAVA_VERSION_DATE=\"2025-09-16\"\nJAVA_VERSION=\"25\"\n");
         assertThat(launch("get", "")).contains("--enable-native-access");
+        write("jdk/release", "JAVA_VERSION=\"24.0.2\"\n");
+        assertThat(launch("get", "")).contains("is Java 24; install a JDK 25 or later");
         write("jdk/release", "JAVA_VERSION=\"1.8.0_402\"\n");
         assertThat(launch("get", "")).contains("is Java 1.8;");
         write("jdk/release", "");

@@ -33,7 +33,7 @@ final class RatisComponent implements RatisMetricRegistry {
     private final Map<String, LongCounter> counters = new ConcurrentHashMap<>();
     private final Map<String, Gauge> gauges = new ConcurrentHashMap<>();
 
-    /** Counter of events. It ignores decrements: the server of Ratis 3.3.0 makes none. */
+    /** Counter of events. It ignores decrements: the server of Ratis 3.3.1 makes none. */
     private record Events(Counter counter) implements LongCounter {
         @Override
         public void inc(long count) {

@@ -88,7 +88,7 @@ class JdkContractsTest {
             String[] cells = cells(row);
             assertThat(cells).as(row).hasSize(4);
             for (String test : cells[2].strip().split(", ", -1)) {
-                if (!test.startsWith("Java ") && !test.equals("Guava")) {
+                if (!test.equals("Guava")) {
                     String[] parts = test.split("\\.", -1);
                     assertThat(TESTS).as(row).containsKey(parts[0]);
                     assertThat(TESTS.get(parts[0])).as(test).contains("void " + parts[1] + "(");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +43,24 @@ abstract class ListContract {
             assertThat(list.removeAll(facade)).isFalse();
             assertThat(list.addAll(facade)).isFalse();
         }
+    }
+
+    @Test
+    void bothEnds_andTheReversedView_reachTheList() {
+        List<Long> list = empty();
+        assertThatThrownBy(list::getFirst).isInstanceOf(NoSuchElementException.class);
+        assertThatThrownBy(list::getLast).isInstanceOf(NoSuchElementException.class);
+        list.addLast(2L);
+        list.addFirst(1L);
+        List<Long> reversed = list.reversed();
+        reversed.addFirst(3L);
+
+        assertThat(list).containsExactly(1L, 2L, 3L);
+        assertThat(list.getFirst()).isEqualTo(1);
+        assertThat(list.getLast()).isEqualTo(3);
+        assertThat(reversed).containsExactly(3L, 2L, 1L);
+        assertThat(reversed.removeLast()).isEqualTo(1);
+        assertThat(list).containsExactly(2L, 3L);
     }
 
     @Test

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -196,6 +198,22 @@ class SharedQueueTest {
         assertThat(queue.peekAsync().get()).isEqualTo(1);
         assertThat(queue.sizeAsLongAsync().get()).isEqualTo(1);
         assertThat(queue.pollAsync(3, Duration.ZERO).get()).containsExactly(1L);
+    }
+
+    @Test
+    void future_reportsItsState_withoutWaiting() throws Exception {
+        SharedQueue<Long> queue = queue(0);
+        CompletableFuture<Long> taken = queue.takeAsync();
+        assertThat(taken.state()).isEqualTo(Future.State.RUNNING);
+        assertThatThrownBy(taken::resultNow).isInstanceOf(IllegalStateException.class);
+
+        queue.put(1L);
+        Await.until(() -> taken.state() == Future.State.SUCCESS);
+        assertThat(taken.resultNow()).isEqualTo(1);
+
+        CompletableFuture<Long> late = queue.takeAsync().orTimeout(20, TimeUnit.MILLISECONDS);
+        Await.until(() -> late.state() == Future.State.FAILED);
+        assertThat(late.exceptionNow()).isInstanceOf(TimeoutException.class);
     }
 
     @Test
