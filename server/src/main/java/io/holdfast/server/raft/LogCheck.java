@@ -74,6 +74,7 @@ public final class LogCheck {
             FileTrees.syncEntry(group.path()); // after a kill, the name of an installed snapshot may not be durable
         }
         check.repair();
+        RaftMetadata.removeUnusableMembers(group);
         RaftMetadata.raiseTerm(group, Math.max(check.snapshot.getTerm(), check.end.getTerm()));
     }
 

@@ -21,6 +21,9 @@ final class RaftMetadata {
     /** Name of Ratis' file with the last applied entry that has members. */
     private static final String MEMBERS = "raft-meta.conf";
 
+    /** Name of Ratis' file with the members of its start. It exists until an entry with members is applied. */
+    static final String FIRST_MEMBERS = "raft-meta.bootstrap";
+
     private static final String MEMBERS_COPY = "members-copy";
     private static final Pattern TERM = Pattern.compile("^term=(\\d{1,18})$", Pattern.MULTILINE);
 
@@ -58,9 +61,18 @@ final class RaftMetadata {
     }
 
     /**
-     * Refuses members that Ratis would accept although they have changed. Ratis uses those of the node's identity if it
-     * cannot read its own.
+     * Makes Ratis use the members of the node's identity, unless it can read later ones. It would refuse to start with
+     * a damaged file, or if the identity has changed since its last start.
      */
+    static void removeUnusableMembers(GroupFolder group) throws IOException {
+        Files.deleteIfExists(group.log().resolve(FIRST_MEMBERS));
+        Path members = group.log().resolve(MEMBERS);
+        if (!entry(members).hasConfigurationEntry()) {
+            Files.deleteIfExists(members);
+        }
+    }
+
+    /** Refuses members that Ratis would accept although they have changed. */
     static void check(GroupFolder group) throws IOException {
         LogEntryProto members = entry(group.log().resolve(MEMBERS));
         LogEntryProto copy = entry(group.path().resolve(MEMBERS_COPY));

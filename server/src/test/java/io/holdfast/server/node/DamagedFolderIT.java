@@ -180,6 +180,13 @@ class DamagedFolderIT {
     }
 
     @Test
+    void unreadableMembers_areTakenFromTheIdentity() throws Exception {
+        Files.writeString(last("raft-meta.conf"), "damaged");
+
+        assertThat(started()).contains(hash);
+    }
+
+    @Test
     void changedMember_isRefused() throws IOException {
         String entry = Files.readString(last("members-copy"), StandardCharsets.ISO_8859_1);
         Files.writeString(last("raft-meta.conf"), entry.replace("n1~", "n0~"), StandardCharsets.ISO_8859_1);

@@ -21,7 +21,10 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the assumptions about the files of Ratis, with files that Ratis has written. */
 class RatisFilesTest extends RatisTests {
@@ -39,7 +42,8 @@ class RatisFilesTest extends RatisTests {
 
         assertThat(own.getCurrentDir().toPath()).isEqualTo(folder.log());
         assertThat(own.getStateMachineDir().toPath()).isEqualTo(folder.snapshots());
-        assertThat(names(folder.log())).containsExactly("log_0-4", "log_inprogress_5", RaftMetadata.VOTES);
+        assertThat(names(folder.log()))
+                .containsExactly("log_0-4", "log_inprogress_5", RaftMetadata.VOTES, RaftMetadata.FIRST_MEMBERS);
         LogCheck.of(group.last(), TermIndex.INITIAL_VALUE, folder.log()); // throws unless it finds all entries
         try (RetainedSegments closed = RetainedSegments.in(folder.log())) {
             assertThat(closed.count()).isOne();
@@ -65,7 +69,8 @@ class RatisFilesTest extends RatisTests {
         assertThat(names(folder.log())).contains("log_0-4");
 
         group.log().purge(7).get();
-        assertThat(names(folder.log())).containsExactly("log_inprogress_5", RaftMetadata.VOTES);
+        assertThat(names(folder.log()))
+                .containsExactly("log_inprogress_5", RaftMetadata.VOTES, RaftMetadata.FIRST_MEMBERS);
     }
 
     @Test
@@ -113,7 +118,7 @@ class RatisFilesTest extends RatisTests {
     }
 
     @Test
-    void fileOfTheMembers_isALogEntry_andIsIgnoredIfItCannotBeRead() throws IOException {
+    void fileOfTheMembers_isALogEntry_andPreventsAStartIfItCannotBeRead() throws IOException {
         group.start().elect();
         RaftMetadata.copyMembers(folder(group));
         assertThat(Files.readAllBytes(folder(group).path().resolve("members-copy")))
@@ -122,6 +127,18 @@ class RatisFilesTest extends RatisTests {
         ScriptedGroup next = afterKill();
         Files.delete(folder(next).log().resolve("log_inprogress_0"));
         Files.writeString(folder(next).log().resolve("raft-meta.conf"), "damaged");
+
+        assertThatThrownBy(next::start).hasRootCauseInstanceOf(InvalidProtocolBufferException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-meta.conf", RaftMetadata.FIRST_MEMBERS})
+    void start_withoutUnusableMembers_takesTheGivenOnes(String file) throws IOException {
+        group.start().commit(1, 1);
+        ScriptedGroup next = afterKill();
+        Files.writeString(folder(next).log().resolve(file), "damaged");
+
+        RaftMetadata.removeUnusableMembers(folder(next));
 
         assertThat(next.start()
                         .division
