@@ -144,6 +144,12 @@ class LauncherTest {
         assertThat(NodeLaunch.readOptions(home.toString())).contains("-Xmx512m");
     }
 
+    @ParameterizedTest
+    @CsvSource({"lock", "elect", "register"})
+    void commandWithAProgram_canPassOnAllSignals(String command) throws IOException {
+        assertThat(launch(command, "")).contains("--add-opens=java.base/jdk.internal.misc=");
+    }
+
     @Test
     void ownFileForTheLogOfCollections_isKept() throws IOException {
         assertThat(launch("lock", Map.of("JAVA_TOOL_OPTIONS", "-verbose:gc -Xloggc:gc.log")))

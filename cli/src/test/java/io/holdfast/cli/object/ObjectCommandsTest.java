@@ -322,16 +322,6 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void launcher_letsEachCommandWithAProgramPassOnAllSignals() throws Exception {
-        String condition = Files.readString(Path.of("../bin/holdfast"))
-                .replaceFirst("(?s).*\n(if [^\n]*)\n[^\n]*--add-opens.*", "$1");
-        assertThat(HoldfastCommand.commandLine().getSubcommands().values())
-                .filteredOn(each -> each.getCommandSpec().usageMessage().showEndOfOptionsDelimiterInUsageHelp())
-                .isNotEmpty()
-                .allSatisfy(each -> assertThat(condition).startsWith("if ").contains(each.getCommandName()));
-    }
-
-    @Test
     void elect_runsTheCommandUntilItIsDeposed_andTheLeaderIsShown() throws Exception {
         assertThat(run("elect chair", "--", "sh", "-c", "test $HOLDFAST_LOCK_TOKEN -gt 0 && exit 9"))
                 .isEqualTo("9");

@@ -99,6 +99,8 @@ class ClassLoaderTest {
         Process container = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
+                        // As if memory were short: the JDK softly refers to the last record that it has compared.
+                        "-XX:SoftRefLRUPolicyMSPerMB=0",
                         "-cp",
                         classes.toString(),
                         ApplicationContainer.class.getName(),
