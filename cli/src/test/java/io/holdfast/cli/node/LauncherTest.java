@@ -151,6 +151,15 @@ class LauncherTest {
     }
 
     @Test
+    void commands_haveTheOptionsThatTheirArchiveRequires() throws IOException {
+        List<String> required = NodeLaunch.shippedOptions().stream()
+                .filter(option -> option.matches("--[a-z].*|-XX:.?(TypeProfile|BciProfile|SpecTrap|UseCompact).*"))
+                .toList();
+
+        assertThat(launch("get", "").lines()).containsAll(required);
+    }
+
+    @Test
     void ownFileForTheLogOfCollections_isKept() throws IOException {
         assertThat(launch("lock", Map.of("JAVA_TOOL_OPTIONS", "-verbose:gc -Xloggc:gc.log")))
                 .contains("io.holdfast.cli.Main")
