@@ -91,11 +91,13 @@ class ReleaseContractsIT {
 
     private String run(List<String> command) throws IOException, InterruptedException {
         Path log = folder.resolve("output");
-        Process process = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+                .redirectOutput(log.toFile());
+        // For the JVM that ClassLoaderTest starts: the JDK softly refers to the last record that it has compared.
+        builder.environment().put("JDK_JAVA_OPTIONS", "-XX:SoftRefLRUPolicyMSPerMB=0");
+        Process process = builder.start();
         try {
             boolean hasSucceeded = process.waitFor(1, TimeUnit.HOURS) && process.exitValue() == 0;
             String output = Files.readString(log, StandardCharsets.ISO_8859_1);
