@@ -22,7 +22,7 @@ final class NewTables {
     private static final int BACKLOG = 2 * MOST;
 
     /** Ratio of a large next level to the new tables below which they are left to RocksDB. */
-    private static final int LEAST_RATIO = 2;
+    private static final int LEAST_RATIO = 3;
 
     /** Bytes that one merge may read. The caller waits for it. */
     private static final long MOST_BYTES = 8L << 20;

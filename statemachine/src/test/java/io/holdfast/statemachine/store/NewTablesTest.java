@@ -40,7 +40,7 @@ class NewTablesTest {
         try (Store store = RocksStore.open(folder.resolve("store"))) {
             Path large = fill(store);
 
-            changeAndCheckpoint(store, ROWS / 2, 100); // about half of the level
+            changeAndCheckpoint(store, ROWS / 2, 100); // more than a third of the level
             for (int i = 0; i < 3 * NewTables.MOST; i++) {
                 changeAndCheckpoint(store, FEW_ROWS, 100);
                 assertThat(tables()).hasSizeLessThan(1 + NewTables.MOST).contains(large);
@@ -56,9 +56,9 @@ class NewTablesTest {
     }
 
     @Test
-    void delayedBytes_fallToHalfOfALargeLevel() {
-        assertThat(Stream.of(0L, 10L, 36L, 96L).map(mebibytes -> NewTables.mostDelayed(mebibytes << 20) >> 20))
-                .containsExactly(0L, 10L, 24L, 48L);
+    void delayedBytes_fallToAThirdOfALargeLevel() {
+        assertThat(Stream.of(0L, 10L, 48L, 96L).map(mebibytes -> NewTables.mostDelayed(mebibytes << 20) >> 20))
+                .containsExactly(0L, 10L, 24L, 32L);
     }
 
     @Test
