@@ -46,10 +46,13 @@ final class ReachableObjects {
         };
     }
 
+    /** Leaves out Netty's pool of buffers. The client's jar relocates it, and it grows with the size of the frames. */
+    private static boolean isEntered(String className) {
+        return className.startsWith("io.holdfast.") && !className.contains(".netty.buffer.");
+    }
+
     private static void addFields(Object object, Deque<Object> open) throws IllegalAccessException {
-        for (Class<?> type = object.getClass();
-                type.getName().startsWith("io.holdfast.");
-                type = type.getSuperclass()) {
+        for (Class<?> type = object.getClass(); isEntered(type.getName()); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
                     field.setAccessible(true);
