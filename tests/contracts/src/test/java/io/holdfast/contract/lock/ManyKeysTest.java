@@ -15,6 +15,7 @@ import io.holdfast.server.remote.ClusterConnection;
 import io.holdfast.testing.HoldfastTestCluster;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -48,13 +49,13 @@ class ManyKeysTest {
         return lock.acquireAsync().thenCompose(LockHandle::releaseAsync);
     }
 
-    /** Returns the number of objects of the client, after it has acknowledged all outcomes but the last. */
+    /** Returns the number of objects of the client and the table, once all outcomes but the last are acknowledged. */
     private static int objects(HoldfastClient client, SharedLockTable table) throws IllegalAccessException {
         table.get("settle").forceRelease();
         table.get("settle").forceRelease();
         for (int attempt = 1; ; attempt++) {
             try {
-                return ReachableObjects.count(client);
+                return ReachableObjects.count(List.of(client, table));
             } catch (ConcurrentModificationException e) {
                 assertThat(attempt).as("walks that a keep-alive has disturbed").isLessThan(100);
             }
