@@ -14,6 +14,9 @@ final class ReturningCallers {
     /** Longest wait, as a multiple of the time of a commit. */
     static final int MAX_COMMITS = 4;
 
+    /** Most commits by which the limit rises for each unit of {@link ProcessorWaits#share}. */
+    private static final int MAX_RISE = 16;
+
     /** Entries that do not wait after 1, 2, 3 and more useless waits in a row. Not all callers return in time. */
     private static final int[] PAUSES = {0, 1, 4, 16, 64, 256};
 
@@ -35,8 +38,11 @@ final class ReturningCallers {
     private long until;
     private boolean hasDelayed;
 
-    /** Requests of the entry in flight if it has waited; otherwise 0. */
-    private int collected;
+    /** Requests of the latest batch. */
+    private int requests;
+
+    /** True if that batch has waited, until its commit. */
+    private boolean hasCollected;
 
     private boolean hasTimedOut;
 
@@ -55,9 +61,9 @@ final class ReturningCallers {
      */
     void committed(long nanos, int queued, long now) {
         processor.begin(now);
-        if (collected > 0) {
-            judge(!hasTimedOut && queued <= collected / REQUESTS_PER_MISS);
-            collected = 0;
+        if (hasCollected) {
+            judge(!hasTimedOut && queued <= requests / REQUESTS_PER_MISS);
+            hasCollected = false;
         }
         commitNanos += WEIGHT * ((double) Math.min(nanos, MAX_WAIT_NANOS) - commitNanos);
         if (pauseLeft > 0) {
@@ -77,9 +83,13 @@ final class ReturningCallers {
         uselessWaits = wasUseful ? 0 : Math.min(uselessWaits + 1, PAUSES.length - 1);
     }
 
-    /** Returns the limit of a wait. Overlapping entries need free processors, so without them it may be longer. */
+    /**
+     * Returns the limit of a wait. Overlapping entries need free processors, so without them it may be longer. It rises
+     * faster after a large batch: the processors are busiest while its callers return, which is after the applying.
+     */
     private long limit() {
-        double commits = Math.min(MAX_COMMITS, 1 + MAX_COMMITS * processor.share());
+        int rise = Math.clamp(requests / 2, MAX_COMMITS, MAX_RISE);
+        double commits = Math.min(MAX_COMMITS, 1 + rise * processor.share());
         return Math.min(MAX_WAIT_NANOS, (long) (commits * commitNanos));
     }
 
@@ -109,8 +119,9 @@ final class ReturningCallers {
     }
 
     /** Notes that a batch with that many requests is appended. */
-    void appended(int requests) {
-        collected = hasDelayed ? requests : 0;
+    void appended(int count) {
+        requests = count;
+        hasCollected = hasDelayed && count > 0;
         hasDelayed = false;
         isApplying = false;
         awaited = 0;

@@ -74,6 +74,22 @@ class ReturningCallersTest {
         assertThat(callers.delay(now + limit + limit / 100, true)).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "8, 10, 2800000", // as for one request
+        "20, 10, 4000000",
+        "32, 10, 5200000",
+        "1000, 10, 5200000",
+        "1000, 25, 8000000", // at most four commits
+        "1000, 0, 2000000" // free processors
+    })
+    void limit_risesFasterAfterALargeBatch(int requests, long waited, long limit) {
+        learn(COMMIT, waited);
+        callers.appended(requests);
+        callers.committed(COMMIT, 1, now);
+        assertThat(callers.delay(now, true)).isCloseTo(limit, withinPercentage(1));
+    }
+
     @Test
     void slowNetwork_causesNoWait() {
         learn(COMMIT, 0);
@@ -173,6 +189,12 @@ class ReturningCallersTest {
         Run run = run(arrivals(count, count / 2.0), COMMIT / 4);
         assertThat(run.requests()).isGreaterThan(0.99 * count);
         assertThat(run.commits()).isLessThan(1.2); // two groups need nearly 2
+    }
+
+    @Test
+    void manyCallers_thatNeedThreeCommits_shareEachEntry_whileProcessorsAreScarce() {
+        learn(COMMIT, 25);
+        assertThat(run(arrivals(64, 32), 3 * COMMIT).requests()).isGreaterThan(60);
     }
 
     @Test
