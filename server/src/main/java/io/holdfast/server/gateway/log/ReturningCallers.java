@@ -14,7 +14,7 @@ final class ReturningCallers {
     /** Longest wait, as a multiple of the time of a commit. */
     static final int MAX_COMMITS = 4;
 
-    /** Most commits by which the limit rises for each unit of {@link ProcessorWaits#share}. */
+    /** Greatest rise of the limit, in commits for each unit of {@link ProcessorWaits#share}. */
     private static final int MAX_RISE = 16;
 
     /** Entries that do not wait after 1, 2, 3 and more useless waits in a row. Not all callers return in time. */
@@ -85,7 +85,7 @@ final class ReturningCallers {
 
     /**
      * Returns the limit of a wait. Overlapping entries need free processors, so without them it may be longer. It rises
-     * faster after a large batch: the processors are busiest while its callers return, which is after the applying.
+     * faster after a large batch: the applying thread is idle while the callers return, so it misses their load.
      */
     private long limit() {
         int rise = Math.clamp(requests / 2, MAX_COMMITS, MAX_RISE);
