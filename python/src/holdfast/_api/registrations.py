@@ -75,7 +75,7 @@ class Registration(LongLived[M]):
             interval = max(interval, _REST_CHECK_SECONDS)
         if not self.registered:
             request = Request(self._again)
-        elif time.monotonic() - self._checked_at >= interval:
+        elif time.monotonic() >= max(self._checked_at + interval, self._keeper.deferred_until):
             request = self._target._ask(get={"key": self._key})
         else:
             return None

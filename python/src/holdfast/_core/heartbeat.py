@@ -35,6 +35,8 @@ class Heartbeat:
         """Whether the session has had a rest since its last use."""
         self.round_trip = math.inf
         """Shortest time that an answer has taken."""
+        self.deferred_until = time.monotonic() + welcome.defer_millis / 1000
+        """End of the time in which other sessions still return to the leader."""
         self._idle_from = math.inf  # first nonce whose answer may begin a rest
         self._answers, self._awaits_answer = _ACTIVE_ANSWERS, False
         self._settings, self._session, self._main, self._welcome = settings, session, main, welcome
@@ -74,7 +76,10 @@ class Heartbeat:
         self._sent_at, nonce = sent_at, int(sent_at * 1e6)
         if not self.used:
             self._idle_from = min(self._idle_from, nonce)
-        needs_own = awaits_results or self._awaits_answer or self._answers >= _ACTIVE_ANSWERS
+        if sent_at < self.deferred_until:
+            needs_own = awaits_results and self._awaits_answer  # the data of a call may have delayed the keep-alive
+        else:
+            needs_own = awaits_results or self._awaits_answer or self._answers >= _ACTIVE_ANSWERS
         self.used, self.rest_end, self._awaits_answer = False, 0.0, True
         if needs_own and now >= self._open_at:
             self.close()

@@ -48,6 +48,8 @@ class Keeper:
         """Functions that run on this thread once a second, while it has a leader. They must not block or raise."""
         self.kept_tags: set[int] = set()
         """Tags of the bound entries that pass from a lost session to the next one."""
+        self.deferred_until = 0.0
+        """Time by `time.monotonic` before which the leader should get no checks of entries."""
         self.close_by: float | None = None
         self.loan: Loan | None = None
         self._settings = settings
@@ -340,6 +342,7 @@ class Keeper:
         self.session.welcomed(welcome, self._hello_at)
         log.debug("session connected session=%d address=%s", self.session.id, stream.route)
         self._heartbeat = Heartbeat(self._settings, self.session, stream, welcome, self._now)
+        self.deferred_until = self._heartbeat.deferred_until
         self._heartbeat.tick(self._now)
         self._ledger.attach(stream, welcome)
         self._report(self.session.state)

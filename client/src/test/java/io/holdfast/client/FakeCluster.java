@@ -52,6 +52,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -88,6 +89,10 @@ public final class FakeCluster implements AutoCloseable {
     volatile boolean announcesNotices;
     /** Rest for each idle keep-alive, whatever the session holds. */
     volatile int restMillis;
+    /** Deferral in each Welcome. */
+    volatile int deferMillis;
+    /** Number of queries on the streams of sessions. */
+    final AtomicInteger queries = new AtomicInteger();
     /** Nonces of the keep-alives on separate streams. */
     final Set<Long> noncesOnStreams = ConcurrentHashMap.newKeySet();
 
@@ -573,6 +578,7 @@ public final class FakeCluster implements AutoCloseable {
 
         /** Answers a query. Cursors see the current state. */
         private Answer answer(Query query) {
+            queries.incrementAndGet();
             if (query.hasOpenCursor()) {
                 cursors.add(++lastCursor);
                 return Answer.newBuilder()
@@ -882,6 +888,7 @@ public final class FakeCluster implements AutoCloseable {
                             .setSession(session.key())
                             .setTtlMillis(ttlMillis)
                             .setSendsNotices(announcesNotices)
+                            .setDeferMillis(deferMillis)
                             .setGraceMillis(graceMillis)
                             .setMaxInFlight(maxInFlight)
                             .setMaxValueBytes(maxValueBytes)

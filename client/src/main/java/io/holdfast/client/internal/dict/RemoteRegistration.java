@@ -147,8 +147,8 @@ final class RemoteRegistration implements Registration {
 
     private void checkLater() {
         long pause = Math.max(mayRead ? READ_PAUSE_NANOS : WRITE_PAUSE_NANOS, all.size() * NANOS_PER_REGISTRATION);
-        if (isPresent && keeper.restsWithEntries()) {
-            pause = Math.max(pause, REST_PAUSE_NANOS);
+        if (isPresent) {
+            pause = Math.max(pause, Math.max(keeper.deferredNanos(), keeper.restsWithEntries() ? REST_PAUSE_NANOS : 0));
         }
         healing.schedule(this::check, triedIn == keeper.session() ? pause : 0);
     }

@@ -93,6 +93,7 @@ final class KeepAliveSender {
         leader = welcomed;
         known = true;
         backoff.reset();
+        lastSent = now(); // the keep-alives of an earlier connection are not late on this one
         open();
         send();
     }
@@ -139,9 +140,13 @@ final class KeepAliveSender {
             stream = null;
             reopenLater(current);
         }
-        if (now - lastSent >= timers.interval() * 3 / 4 || isTestLate(now)) {
+        if (isDue(now) || isTestLate(now)) {
             send();
         }
+    }
+
+    private boolean isDue(long now) {
+        return now - lastSent >= timers.interval() * 3 / 4;
     }
 
     /** Returns whether a keep-alive that has used only the connection of the session must be repeated over both. */
@@ -184,10 +189,9 @@ final class KeepAliveSender {
         if (to == null || key == null || stream != null || !known || keeper.isClosing()) {
             return;
         }
-        Lease lease = to.session().lease();
-        isDormant = lease != null && !lease.isActive() && !to.session().awaitsResults();
+        isDormant = !needsOwn(to.session());
         if (isDormant) {
-            return; // a short call between two rests is not worth a connection
+            return;
         }
         try {
             Route route = triesRelay ? keeper.routes().toLeader() : to.route();
@@ -199,6 +203,18 @@ final class KeepAliveSender {
             triesRelay = false;
             open();
         }
+    }
+
+    /**
+     * Returns whether the separate connection is worth its cost. It is not for a short call between two rests. While
+     * other sessions return to the leader, it is only if the data of a call may have delayed a keep-alive.
+     */
+    private boolean needsOwn(Session session) {
+        Lease lease = session.lease();
+        if (lease != null && keeper.deferredNanos() > 0) {
+            return session.awaitsResults() && lease.awaitsAnswer() && isDue(now());
+        }
+        return lease == null || lease.isActive() || session.awaitsResults();
     }
 
     private void reopenLater(KeepAliveConnection ended) {

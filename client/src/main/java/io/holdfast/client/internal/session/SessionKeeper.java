@@ -52,6 +52,7 @@ public final class SessionKeeper implements AutoCloseable {
     private volatile Session successor;
     private volatile boolean closing;
     private volatile boolean restsWithEntries;
+    private volatile long deferredUntil;
     private volatile ClusterRoutes routes;
 
     // The following fields are used only by the session thread.
@@ -61,6 +62,7 @@ public final class SessionKeeper implements AutoCloseable {
 
     public SessionKeeper(SessionOptions options, Channels channels, SessionStateNotifier notifier) {
         this.options = options;
+        this.deferredUntil = now();
         this.notifier = notifier;
         this.hasFixedToken = channels.hasFixedToken();
         this.thread = new SessionThread("holdfast-session-" + options.clientName(), this::failConnect);
@@ -150,6 +152,11 @@ public final class SessionKeeper implements AutoCloseable {
     /** Returns whether the leader lets a session with bound entries rest. */
     public boolean restsWithEntries() {
         return restsWithEntries;
+    }
+
+    /** Returns the remaining time in which the leader expects other sessions to return; 0 if there is none. */
+    public long deferredNanos() {
+        return Math.max(0, deferredUntil - now());
     }
 
     public boolean isClosing() {
@@ -271,6 +278,7 @@ public final class SessionKeeper implements AutoCloseable {
             return;
         }
         restsWithEntries = welcome.getRestsWithEntries();
+        deferredUntil = now() + TimeUnit.MILLISECONDS.toNanos(Integer.toUnsignedLong(welcome.getDeferMillis()));
         cluster.welcomed(welcome.getCluster());
         search.welcome(welcome);
         routes = search.routes();

@@ -74,9 +74,9 @@ public final class SessionLeases {
         withStreams.addAndGet(lease.needsStream() ? change : 0);
     }
 
-    /** Returns the number of sessions whose clients keep a connection, including those that have none now. */
-    public int withStreams() {
-        return withStreams.get();
+    /** Returns the number of sessions that lack their connection, if that many sessions have one. */
+    public int unconnected(int attached) {
+        return Math.max(0, withStreams.get() - attached);
     }
 
     /** Returns the id of the session's user; 0 if it has none, or if there is no such session. */

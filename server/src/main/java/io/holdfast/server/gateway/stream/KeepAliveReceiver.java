@@ -146,7 +146,7 @@ final class KeepAliveReceiver {
     private boolean givesWay(LeaderTerm now, SessionId session, KeepAliveCall stream, boolean isNew) {
         String user =
                 streamOf.apply(session).map(own -> own.identity.login().name()).orElse("");
-        return stream.givesWay(isNew, user, Math.max(0, now.leases().withStreams() - attached.getAsInt()));
+        return stream.givesWay(isNew, user, now.leases().unconnected(attached.getAsInt()));
     }
 
     /**

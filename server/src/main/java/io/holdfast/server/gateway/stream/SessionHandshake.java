@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class SessionHandshake {
     private static final int SECRET_BYTES = 16;
 
+    /** Precision of a deferral. So the clients of a small cluster defer nothing. */
+    private static final int DEFERRAL_STEP_MILLIS = 100;
+
     private final NodeConfig config;
     private final ClusterDirectory directory;
     private final Batcher batcher;
@@ -328,7 +331,7 @@ final class SessionHandshake {
         term.leases().attach(session, row, System.nanoTime());
         SessionStream before = streams.attach(session, stream);
         stream.identity.attached(new Caller(row.getUser(), session.value()));
-        stream.welcome(session, quotas.attached(session, stream), welcome(stream, session, row));
+        stream.welcome(session, quotas.attached(session, stream), welcome(term, stream, session, row));
         logins.endInvalid(List.of(stream), term.kernel().policy()); // the rules may have changed since Hello
         if (before != null && before != stream) {
             before.refuse("The session has a newer connection.", true);
@@ -338,10 +341,19 @@ final class SessionHandshake {
         }
     }
 
-    private Welcome welcome(SessionStream stream, SessionId session, SessionRow row) {
+    /**
+     * Returns a millisecond for each session without a connection. A leader resumes sessions faster than that, so the
+     * deferrals end after the last return, one after the other.
+     */
+    private static int deferMillis(int unconnected, long ttlMillis) {
+        return (int) Math.min(ttlMillis, unconnected - unconnected % DEFERRAL_STEP_MILLIS);
+    }
+
+    private Welcome welcome(LeaderTerm term, SessionStream stream, SessionId session, SessionRow row) {
+        long ttlMillis = row.getTtl() / 1_000_000;
         return Welcome.newBuilder()
                 .setSession(SessionKey.newBuilder().setSession(session.value()).setSecret(row.getSecret()))
-                .setTtlMillis(row.getTtl() / 1_000_000)
+                .setTtlMillis(ttlMillis)
                 .setGraceMillis(config.sessions().grace().toMillis())
                 .setMaxInFlight(config.limits().inFlight())
                 .setMaxValueBytes(config.limits().valueBytes())
@@ -355,6 +367,7 @@ final class SessionHandshake {
                 .setRelays(true)
                 .setRestsWithEntries(config.sessions().restWithEntries())
                 .setSendsNotices(streams.notices().contains(stream))
+                .setDeferMillis(deferMillis(term.leases().unconnected(streams.attached()), ttlMillis))
                 .build();
     }
 }

@@ -57,18 +57,18 @@ class SessionLeasesTest {
     }
 
     @Test
-    void withStreams_countsEachSessionOnce_unlessItMakesSingleCalls() {
+    void unconnected_countsEachSessionOnce_unlessItMakesSingleCalls() {
         leases.restore(A, ROW, at(0));
         leases.restore(A, ROW, at(0));
         attach(A, 1);
         attach(B, 1);
         SessionId http = new SessionId(11);
         leases.restore(http, ROW.toBuilder().setMode(SessionMode.CALLS).build(), at(1));
-        assertThat(leases.withStreams()).isEqualTo(2);
+        assertThat(leases.unconnected(0)).isEqualTo(2);
 
         leases.detach(B, at(2));
         List.of(A, A, http).forEach(leases::remove);
-        assertThat(leases.withStreams()).isEqualTo(1);
+        assertThat(leases.unconnected(0)).isEqualTo(1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.ClusterVersions;
 import io.holdfast.protocol.Limits;
+import io.holdfast.protocol.SessionId;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.SessionKey;
 import io.holdfast.server.fixture.Configs;
@@ -15,11 +16,14 @@ import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.log.OpenSession;
+import io.holdfast.statemachine.rows.SessionRow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests clients that connect again before a busy leader has answered. */
 class SessionHandshakeTest {
@@ -105,6 +109,22 @@ class SessionHandshakeTest {
         eventually("what comes later is done", Duration.ofSeconds(10), () -> last.session() != null);
 
         assertThat(current.isClosed()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, 0", "100, 100", "2599, 2500", "15000, 10000"})
+    void welcome_defersByTheSessionsWithoutAConnection_atMostForTheTtl(int unconnected, int millis) {
+        SessionRow row =
+                SessionRow.newBuilder().setTtl(Duration.ofHours(1).toNanos()).build();
+        for (int i = 0; i < unconnected; i++) {
+            serving.leases().restore(new SessionId(1_000 + i), row, System.nanoTime());
+        }
+        leader.greet(new FakeClient());
+        FakeClient client = new FakeClient();
+
+        leader.greet(client, Hello.newBuilder().setTtlMillis(10_000));
+
+        assertThat(client.frames.get(0).getWelcome().getDeferMillis()).isEqualTo(millis);
     }
 
     @Test
