@@ -73,6 +73,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private long leaseFrom;
     private long silentFrom;
     private long checkedAt;
+    private long deferredUntil;
     private long checksWithEntry;
     private volatile long due;
 
@@ -153,8 +154,14 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private void checkEntry(PlainSocket to) throws IOException {
         long now = millis();
         long pause = welcome.getRestsWithEntries() ? RESTING_CHECK_PAUSE : CHECK_PAUSE;
-        if (check != null && pending == null && now - checkedAt >= pause) {
-            checkedAt = now;
+        if (now - checkedAt >= pause && now >= deferredUntil) {
+            sendCheck(to);
+        }
+    }
+
+    private void sendCheck(PlainSocket to) throws IOException {
+        if (check != null && pending == null) {
+            checkedAt = millis();
             isIdle = false;
             pending = frame(Request.newBuilder().setQuery(check.setId(sequence)));
             to.send(pending);
@@ -176,7 +183,9 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         if (second != null && second.hasFailed(SILENCE + 2 * confirm)) {
             closeSecond();
         }
-        if (second == null && mayOpenSecond && answersSinceRest >= ACTIVE_ANSWERS) {
+        boolean needsSecond =
+                now < deferredUntil ? awaitsAnswer && pending != null : answersSinceRest >= ACTIVE_ANSWERS;
+        if (second == null && mayOpenSecond && needsSecond) {
             second = new KeepAliveSocket(host, to.address, welcome.getSession(), this::answered);
         }
         boolean secondWorks = usesSecondConnection();
@@ -255,10 +264,13 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         failures = 0;
         turn = 0; // the addresses are in the order of the names, so this is the likely successor
         silentFrom = millis();
+        deferredUntil = silentFrom + accepted.getDeferMillis();
+        awaitsAnswer = false;
         keepAlive(from);
         if (pending != null) {
             from.send(pending);
         }
+        sendCheck(from); // a real client checks its entry after each reconnection
         opened.complete(null);
     }
 
