@@ -4,8 +4,10 @@ package io.holdfast.server.gateway.stream;
 import io.holdfast.protocol.SessionId;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.gateway.log.Leadership;
+import io.holdfast.statemachine.log.SessionMode;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ final class StreamRegistry {
     private final Leadership leadership;
     private final Notices notices;
     private final ConcurrentHashMap<SessionId, SessionStream> attached = new ConcurrentHashMap<>();
+    private final AtomicInteger connected = new AtomicInteger();
 
     StreamRegistry(
             OpenStreams open,
@@ -54,23 +57,34 @@ final class StreamRegistry {
         return attached.get(session);
     }
 
-    /** Returns the number of sessions that have a stream. */
+    /** Returns the number of sessions that have a stream, except those of single calls. */
     int attached() {
-        return attached.size();
+        return connected.get();
+    }
+
+    private void count(@Nullable SessionStream stream, int change) {
+        if (stream != null && stream.identity.mode() == SessionMode.STREAM) {
+            connected.addAndGet(change);
+        }
     }
 
     /** Attaches the stream to the session. Returns the stream that it replaces; null if there is none. */
     @Nullable
     SessionStream attach(SessionId session, SessionStream stream) {
         keepAlives.end(session, "The session has a newer connection.");
-        return attached.put(session, stream);
+        SessionStream before = attached.put(session, stream);
+        count(before, -1);
+        count(stream, 1);
+        return before;
     }
 
     /** Detaches the stream of a session that has ended, and returns the stream; null if there is none. */
     @Nullable
     SessionStream sessionEnded(SessionId session) {
         keepAlives.end(session, "The session has ended.");
-        return attached.remove(session);
+        SessionStream stream = attached.remove(session);
+        count(stream, -1);
+        return stream;
     }
 
     /**
@@ -84,6 +98,7 @@ final class StreamRegistry {
         cursors.closeAll(stream);
         SessionId session = stream.session();
         if (session != null && attached.remove(session, stream)) {
+            count(stream, -1);
             LeaderTerm now = leadership.current();
             if (now != null) {
                 now.leases().detach(session, System.nanoTime());

@@ -16,6 +16,7 @@ import io.holdfast.server.gateway.log.GatewayRequest;
 import io.holdfast.server.gateway.log.LeaderTerm;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.statemachine.log.OpenSession;
+import io.holdfast.statemachine.log.SessionMode;
 import io.holdfast.statemachine.rows.SessionRow;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,6 +126,25 @@ class SessionHandshakeTest {
         leader.greet(client, Hello.newBuilder().setTtlMillis(10_000));
 
         assertThat(client.frames.get(0).getWelcome().getDeferMillis()).isEqualTo(millis);
+    }
+
+    @Test
+    void attached_countsEachConnectedSessionOnce_unlessItMakesSingleCalls() {
+        FakeClient client = new FakeClient();
+        leader.greet(client);
+        SessionKey key = client.frames.get(0).getWelcome().getSession();
+        SessionStream resumed =
+                leader.greet(new FakeClient(), Hello.newBuilder().setResume(key));
+        SessionStream calls = connected();
+        calls.identity.carryCalls(SessionMode.CALLS, calls.identity.login(), request -> null);
+        leader.context.handshake.hello(
+                calls, Hello.newBuilder().setVersion(Limits.PROTOCOL_VERSION).build());
+        eventually("it has a session", Duration.ofSeconds(10), () -> calls.session() != null);
+        assertThat(leader.context.streams.attached()).isEqualTo(1);
+
+        abandon(calls);
+        abandon(resumed);
+        assertThat(leader.context.streams.attached()).isZero();
     }
 
     @Test
