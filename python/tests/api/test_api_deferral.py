@@ -6,7 +6,6 @@ import time
 import pytest
 from nodes import until
 
-from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.keeper import Keeper
 
 LONG = 600_000
@@ -39,15 +38,14 @@ def test_checks_and_the_second_connection_follow_the_deferral(deferring, name):
         until(lambda: keeper._heartbeat.stream and "key" in shared)
 
 
-def test_late_keep_alive_opens_the_second_connection_only_during_a_call(deferring, name, monkeypatch):
-    client = deferring(LONG)
-    event = client.event(name)
-    with client.dict(name + "/dict").register("key", 1) as registration:
-        heartbeat = registration._keeper._heartbeat
-        monkeypatch.setattr(Heartbeat, "is_silent", lambda *_: False)
-        monkeypatch.setattr(Heartbeat, "answered", lambda *_: None)
-        begun = time.monotonic()
-        until(lambda: heartbeat._sent_at > begun + 1.5)
-        assert heartbeat.stream is None
-        assert not event.wait(1.5)
-        assert heartbeat.stream is not None
+@pytest.mark.parametrize("is_result", [False, True])
+def test_large_value_opens_the_second_connection(other, deferring, name, is_result):
+    large = bytes(20_000)
+    other.dict(name)["theirs"] = large
+    shared = deferring(LONG).dict(name)
+    with shared.register("key", 1) as registration:
+        if is_result:
+            assert shared["theirs"] == large
+        else:
+            shared["ours"] = large
+        until(lambda: registration._keeper._heartbeat.stream, seconds=30)

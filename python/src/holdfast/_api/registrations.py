@@ -29,6 +29,7 @@ class Registration(LongLived[M]):
 
     The client reads it once a second. After a removal, a replacement or a lost session, it writes the entry again when
     the key is free. A deleted dict ends the registration, and so does a stale guard at such a write.
+    While hundreds of sessions return to a new leader, the reads pause for at most the TTL of the session.
     """
 
     def __init__(self, target: SharedObject[M], entry: dict[str, pb.Value]) -> None:

@@ -14,6 +14,7 @@ from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
 
 _ACTIVE_ANSWERS = 4  # a single call between two rests causes fewer, and is not worth a second connection
+_QUIET_BYTES = 16 << 10  # more traffic is data that may delay keep-alives; the handshakes need less
 
 
 class Heartbeat:
@@ -76,12 +77,10 @@ class Heartbeat:
         self._sent_at, nonce = sent_at, int(sent_at * 1e6)
         if not self.used:
             self._idle_from = min(self._idle_from, nonce)
-        if sent_at < self.deferred_until:
-            needs_own = awaits_results and self._awaits_answer  # the data of a call may have delayed the keep-alive
-        else:
-            needs_own = awaits_results or self._awaits_answer or self._answers >= _ACTIVE_ANSWERS
+        needs_own = awaits_results or self._awaits_answer or self._answers >= _ACTIVE_ANSWERS
+        is_deferred = sent_at < self.deferred_until and self._main.wire.traffic < _QUIET_BYTES
         self.used, self.rest_end, self._awaits_answer = False, 0.0, True
-        if needs_own and now >= self._open_at:
+        if needs_own and not is_deferred and now >= self._open_at:
             self.close()
             self._open_at = now + 3 + self._confirm
             route = self._routes.pop(0)

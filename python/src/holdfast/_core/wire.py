@@ -143,6 +143,8 @@ class Wire:
         self._early = b""  # waits for the relay and for the handshake
         self._relay_answer = b"" if route.relay else None
         self.is_connected = False
+        self.traffic = 0
+        """Bytes that the socket has taken or returned."""
         self._peers: list[Any] = (
             beside._peers[-1:] if beside else socket.getaddrinfo(*split_address(route.entry), type=socket.SOCK_STREAM)
         )
@@ -182,6 +184,7 @@ class Wire:
             sent = self._socket.send(data, _NO_SIGNAL)
             self.unsent = data[sent:] if sent < len(data) else b""
             self.is_connected = True
+            self.traffic += sent
         except BlockingIOError:
             pass
         except OSError as error:
@@ -226,6 +229,7 @@ class Wire:
             return b""
         if not data:
             raise ConnectionError("the node closed the connection")
+        self.traffic += len(data)
         if self._relay_answer is not None:
             head, end, data = (self._relay_answer + data).partition(b"\r\n\r\n")
             if len(head) > 4096 or (end and head.split()[1:2] != [b"200"]):

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a client whose leader still expects other sessions. */
 @Tag("slow")
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.Timeout;
 class DeferralTest {
     /** This time outlasts the test. */
     private static final int LONG = 300_000;
+
+    private static final byte[] LARGE = new byte[20_000];
 
     private final FakeCluster cluster = new FakeCluster(1);
     private HoldfastClient client;
@@ -51,7 +55,7 @@ class DeferralTest {
     }
 
     @Test
-    void checksAndSecondConnection_followTheDeferral() {
+    void checksAndSecondConnection_beginWhenTheDeferralEnds() {
         connect(1_500);
         register();
 
@@ -59,16 +63,20 @@ class DeferralTest {
                 .until(() -> cluster.queries.get() > 1 && cluster.keepAlivesOnStreams() > 0);
     }
 
-    @Test
-    void lateKeepAlive_opensTheSecondConnection_onlyDuringACall() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void largeValue_opensTheSecondConnection(boolean isResult) {
         connect(LONG);
-        var event = client.event("event");
-        event.set();
-        cluster.ignoreKeepAlives(true);
-        await().during(Duration.ofSeconds(2)).until(() -> cluster.keepAliveStreams() == 0);
-
-        cluster.mute();
-        var _ = event.clearAsync();
+        var values = client.dict("values", String.class, byte[].class);
+        if (isResult) {
+            try (HoldfastClient writer = cluster.client().connect()) {
+                writer.dict("values", String.class, byte[].class).put("key", LARGE);
+            }
+            await().until(() -> cluster.keepAliveStreams() == 0);
+            assertThat(values.get("key")).isEqualTo(LARGE);
+        } else {
+            values.put("key", LARGE);
+        }
 
         await().atMost(Duration.ofSeconds(30)).until(() -> cluster.keepAliveStreams() == 1);
     }

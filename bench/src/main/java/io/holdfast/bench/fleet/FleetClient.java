@@ -183,9 +183,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         if (second != null && second.hasFailed(SILENCE + 2 * confirm)) {
             closeSecond();
         }
-        boolean needsSecond =
-                now < deferredUntil ? awaitsAnswer && pending != null : answersSinceRest >= ACTIVE_ANSWERS;
-        if (second == null && mayOpenSecond && needsSecond) {
+        if (second == null && mayOpenSecond && answersSinceRest >= ACTIVE_ANSWERS && now >= deferredUntil) {
             second = new KeepAliveSocket(host, to.address, welcome.getSession(), this::answered);
         }
         boolean secondWorks = usesSecondConnection();
@@ -265,12 +263,11 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         turn = 0; // the addresses are in the order of the names, so this is the likely successor
         silentFrom = millis();
         deferredUntil = silentFrom + accepted.getDeferMillis();
-        awaitsAnswer = false;
-        keepAlive(from);
         if (pending != null) {
             from.send(pending);
         }
-        sendCheck(from); // a real client checks its entry after each reconnection
+        sendCheck(from); // a Java client may have begun a check during the outage
+        keepAlive(from);
         opened.complete(null);
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * passes to that session. The client checks the entry about once a second, and writes it again if it is absent. That
  * write never replaces an entry: the registration waits while another write has the key, or a right or a limit refuses
  * it. The registration ends if the cause cannot pass, such as a deleted dict or a stale guard; see {@link #lifecycle}.
+ * While hundreds of sessions return to a new leader, the checks pause for at most the TTL of the session.
  *
  * <p>A registration is safe for use by multiple threads.
  */

@@ -147,8 +147,8 @@ final class RemoteRegistration implements Registration {
 
     private void checkLater() {
         long pause = Math.max(mayRead ? READ_PAUSE_NANOS : WRITE_PAUSE_NANOS, all.size() * NANOS_PER_REGISTRATION);
-        if (isPresent) {
-            pause = Math.max(pause, Math.max(keeper.deferredNanos(), keeper.restsWithEntries() ? REST_PAUSE_NANOS : 0));
+        if (isPresent && keeper.restsWithEntries()) {
+            pause = Math.max(pause, REST_PAUSE_NANOS);
         }
         healing.schedule(this::check, triedIn == keeper.session() ? pause : 0);
     }
@@ -156,7 +156,10 @@ final class RemoteRegistration implements Registration {
     /** Only a read waits for a session to open, because a write could take effect long after {@link #close}. */
     private void check() {
         Session session = keeper.session();
-        if (session.id() != 0 && (session != triedIn || !mayRead)) {
+        long deferred = keeper.deferredNanos();
+        if (deferred > 0 && isPresent && session == triedIn) {
+            healing.schedule(this::check, deferred);
+        } else if (session.id() != 0 && (session != triedIn || !mayRead)) {
             write(session);
         } else {
             read(session);

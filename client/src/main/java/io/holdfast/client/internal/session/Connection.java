@@ -23,6 +23,7 @@ import io.holdfast.protocol.v1.SessionsGrpc;
 import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     private final Events events;
     private final LongSupplier nanoTime;
     private final long helloAt;
+    private final AtomicLong requestBytes = new AtomicLong();
     private volatile long lastMessageAt;
     private volatile long received;
 
@@ -155,6 +157,11 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         return received;
     }
 
+    /** Returns the number of bytes that have arrived, and of the requests that were sent. */
+    long traffic() {
+        return progress.receivedBytes() + requestBytes.get();
+    }
+
     /** Records that the node has answered over another connection. */
     void answeredElsewhere() {
         lastMessageAt = nanoTime.getAsLong();
@@ -167,6 +174,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
     /** Sends requests. If the stream ends meanwhile, the next connection sends them again. */
     void send(Requests requests) {
+        requestBytes.addAndGet(requests.getSerializedSize());
         sendMessage(ClientFrame.newBuilder().setRequests(requests).build());
     }
 

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Sends the keep-alives of a session to the leader. It uses a separate connection, because keep-alives would wait
  * behind the data on the connection of the session. It also sends them over the connection of the session while the
  * separate one does not answer, and to test that connection when it is idle. A client without calls uses both in
- * turn. A session that rests has no separate connection.
+ * turn. A session that rests has no separate connection, and a quiet one has none during the leader's deferral.
  *
  * <p>This class belongs to the session thread and is not thread-safe.
  */
@@ -31,6 +31,9 @@ final class KeepAliveSender {
 
     /** Number of failures in a row that count as such a refusal. A full node closes connections without a status. */
     private static final int MANY_FAILURES = 20;
+
+    /** Traffic from which a connection carries data that may delay keep-alives. Its handshakes need less. */
+    private static final int QUIET_BYTES = 16 << 10;
 
     private final SessionKeeper keeper;
     private final Channels channels;
@@ -93,7 +96,6 @@ final class KeepAliveSender {
         leader = welcomed;
         known = true;
         backoff.reset();
-        lastSent = now(); // the keep-alives of an earlier connection are not late on this one
         open();
         send();
     }
@@ -140,13 +142,9 @@ final class KeepAliveSender {
             stream = null;
             reopenLater(current);
         }
-        if (isDue(now) || isTestLate(now)) {
+        if (now - lastSent >= timers.interval() * 3 / 4 || isTestLate(now)) {
             send();
         }
-    }
-
-    private boolean isDue(long now) {
-        return now - lastSent >= timers.interval() * 3 / 4;
     }
 
     /** Returns whether a keep-alive that has used only the connection of the session must be repeated over both. */
@@ -189,7 +187,7 @@ final class KeepAliveSender {
         if (to == null || key == null || stream != null || !known || keeper.isClosing()) {
             return;
         }
-        isDormant = !needsOwn(to.session());
+        isDormant = !needsOwn(to);
         if (isDormant) {
             return;
         }
@@ -205,16 +203,13 @@ final class KeepAliveSender {
         }
     }
 
-    /**
-     * Returns whether the separate connection is worth its cost. It is not for a short call between two rests. While
-     * other sessions return to the leader, it is only if the data of a call may have delayed a keep-alive.
-     */
-    private boolean needsOwn(Session session) {
-        Lease lease = session.lease();
-        if (lease != null && keeper.deferredNanos() > 0) {
-            return session.awaitsResults() && lease.awaitsAnswer() && isDue(now());
+    /** Returns whether the separate connection is worth its cost. It is not for a short call between two rests. */
+    private boolean needsOwn(Connection to) {
+        if (keeper.deferredNanos() > 0 && to.traffic() < QUIET_BYTES) {
+            return false;
         }
-        return lease == null || lease.isActive() || session.awaitsResults();
+        Lease lease = to.session().lease();
+        return lease == null || lease.isActive() || to.session().awaitsResults();
     }
 
     private void reopenLater(KeepAliveConnection ended) {

@@ -31,6 +31,7 @@ public final class ConnectProgress {
     private final long createdAt;
     private final AtomicLong lostNanos = new AtomicLong();
     private volatile long lastBytesAt;
+    private final AtomicLong receivedBytes = new AtomicLong();
     private volatile Runnable passOver = () -> {};
 
     public ConnectProgress() {
@@ -44,8 +45,14 @@ public final class ConnectProgress {
         this.lastBytesAt = createdAt;
     }
 
-    void bytesArrived() {
+    void bytesArrived(int bytes) {
         lastBytesAt = nanoTime.getAsLong();
+        receivedBytes.addAndGet(bytes);
+    }
+
+    /** Returns the number of bytes that have arrived, including those of handshakes and incomplete messages. */
+    public long receivedBytes() {
+        return receivedBytes.get();
     }
 
     /** Returns the time at which the last bytes have arrived, even if they are only a part of a message. */

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionHandshake {
     private static final int SECRET_BYTES = 16;
 
-    /** Precision of a deferral. So the clients of a small cluster defer nothing. */
+    /** Precision of a deferral. So the clients of a small fleet defer nothing. */
     private static final int DEFERRAL_STEP_MILLIS = 100;
 
     private final NodeConfig config;
