@@ -309,6 +309,22 @@ def test_search_tries_the_likely_successor_first_and_waits_only_for_followers():
     assert not search.times_out(successor, 9, True, 30)
 
 
+def test_session_in_use_waits_longer_only_after_a_sign_of_overload():
+    members = [pb.Member(node=node, address=node + ":1") for node in ("n1", "n2", "n3")]
+    leader, successor, other = (Route(each.address) for each in members)
+    search = Search(("n1:1",))
+    for _ in range(2):  # each Welcome begins anew
+        search.welcomed(leader, pb.Welcome(node="n1", members=members), 0)
+        search.refused(leader)
+        assert search.times_out(other, 4, True, 0, is_used=True), "it has accepted no connection"
+        assert search.times_out(successor, 4, True, 30, is_used=True)
+        assert search.times_out(successor, 4, True, 30, is_used=True), "it may hang"
+        assert not search.times_out(other, 9, True, 30, is_used=True)
+        search.redirected(other, pb.NotLeader(leader_address=successor.address))
+        assert not search.times_out(successor, 9, True, 30, is_used=True)
+        assert search.times_out(successor, 11, True, 30, is_used=True)
+
+
 def search_behind_round_robin(nodes, down, turn, is_frozen):
     """Returns the rounds that a search needs for the last node, after the first one has led."""
     members = [pb.Member(node=f"n{i}", address=f"n{i}:1") for i in range(nodes)]

@@ -255,9 +255,9 @@ class Keeper:
 
     def _check(self, stream: Stream, now: float) -> None:
         if not self._heartbeat:
-            is_patient = self.session.id and self._was_idle and stream.wire.is_connected and not self._is_in_use()
-            ttl = self.session.ttl if is_patient else 0
-            if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl):
+            ttl = self.session.ttl if self.session.id and stream.wire.is_connected and not self.close_by else 0
+            is_used = not self._was_idle or self._is_in_use()
+            if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl, is_used=is_used):
                 self._leave("no answer")
         elif self._heartbeat.is_silent(now):
             self.search.suspect(stream.route, now)

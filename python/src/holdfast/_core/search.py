@@ -35,6 +35,8 @@ class Search:
         self._reached: set[str] = set()
         self._followers: list[Route] = []
         self._is_leader_gone = self._has_waited = False
+        self._silent: Route | None = None
+        """First follower of this search that has accepted a connection, but has not answered in time."""
         self._is_outside = False
         self._needs_relay = bool(leader and leader.relay)
         """Whether the last Welcome came through a relay, except for one that only shortened a late return."""
@@ -108,12 +110,12 @@ class Search:
         self.due = now + self._pause * self._random.uniform(0.5, 1)
         return None
 
-    def times_out(self, route: Route, seconds: float, resumes: bool, idle_ttl: float) -> bool:
-        """Returns whether to give up Hello, and counts that. `idle_ttl` is 0 unless an idle session is connected.
+    def times_out(self, route: Route, seconds: float, resumes: bool, ttl: float, *, is_used: bool = False) -> bool:
+        """Returns whether to give up Hello, and counts that. `ttl` is 0 unless a session that stays open is connected.
 
-        After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So an idle
-        session waits longer for a follower of its last leader, once for each report of a new leader. It does so only
-        if that leader is gone, because the grace period may run otherwise.
+        After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So a session
+        waits longer for a follower of its last leader, once for each report of a new leader. It does so only if that
+        leader is gone, because the grace period may run otherwise. A session in use also needs a sign of overload.
         """
         is_detour = route.entry not in self._reached and route.entry not in self._endpoints
         if self._fallback and self.timeouts and is_detour and seconds > _DETOUR_SECONDS:
@@ -125,12 +127,24 @@ class Search:
             is_over = seconds > max(distant, min(3, 0.5 * (1 + self._detours // _DETOURS_PER_STEP)))
             self._detours += is_over
             return is_over
-        longer = idle_ttl / 3 if self._is_leader_gone and not self._has_waited and route in self._followers else 0
+        has_reached_follower = ttl > 0 and route in self._followers
+        may_wait = self._is_leader_gone and not self._has_waited and (not is_used or self._seems_overloaded(route))
+        longer = ttl / 3 if has_reached_follower and may_wait else 0
         if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
             return False
         self.timeouts += 1
         self._has_waited |= longer > 0
+        if has_reached_follower and not self._silent:
+            self._silent = route
         return True
+
+    def _seems_overloaded(self, follower: Route) -> bool:
+        """Returns whether load explains the silence of a follower better than a failure.
+
+        Without its leader and two followers, a cluster of up to six has no majority. A node that another one reports
+        as the leader has just run.
+        """
+        return self._silent is not None and (self._silent != follower or follower.address == self._reported)
 
     def refused(self, route: Route) -> None:
         """Notes that a TCP connection has failed to open, without a timeout."""
@@ -175,6 +189,7 @@ class Search:
         self._followers = [Route(address) for _, address in followers if is_direct]
         self._plan[1:1] = self._followers[:1]
         self._is_leader_gone = self._has_waited = False
+        self._silent = None
         self.results, self.strangers = {}, set()
         self._pause = self.timeouts = self._detours = 0
         self.due = now + 0.1  # a node that ends each stream at once must not cause a busy loop

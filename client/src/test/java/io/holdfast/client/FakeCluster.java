@@ -163,6 +163,11 @@ public final class FakeCluster implements AutoCloseable {
         locked(() -> nodes.get(node).frozen = true);
     }
 
+    /** Returns the number of Hellos that a node has received while it was frozen. */
+    int ignoredHellos(int node) {
+        return nodes.get(node).ignoredHellos.get();
+    }
+
     /** Makes a node end each new stream of a session without a reason, as at its limit of TCP connections. */
     void endNewStreams(int node) {
         locked(() -> nodes.get(node).endsNewStreams = true);
@@ -658,6 +663,7 @@ public final class FakeCluster implements AutoCloseable {
         private final int index;
         private final Server server;
         private final int port;
+        private final AtomicInteger ignoredHellos = new AtomicInteger();
         private volatile boolean frozen;
         private volatile boolean behind;
         private volatile boolean endsNewStreams;
@@ -753,6 +759,8 @@ public final class FakeCluster implements AutoCloseable {
                                 if (session != null) {
                                     sessionStreams.add(out);
                                 }
+                            } else if (frame.hasHello()) {
+                                ignoredHellos.incrementAndGet();
                             }
                         });
                     }

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.session;
 
 import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.NotLeader;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -9,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Time limits for the answer to {@code Hello}, in nanoseconds. Each notice of the leader restarts the limit.
  *
- * <p>After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So an idle
- * session waits longer for a follower of its last leader. It does so only if that leader is gone, because the grace
- * period may run otherwise. This class belongs to the session thread and is not thread-safe.
+ * <p>After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So a session
+ * waits longer for a follower of its last leader, if it is idle or the cluster seems overloaded. It does so only if that
+ * leader is gone, because the grace period may run otherwise. This class belongs to the session thread and is not thread-safe.
  */
 final class HelloLimits {
     private static final long RESUME_MILLIS = 500;
@@ -33,6 +34,12 @@ final class HelloLimits {
     /** True after a long wait without an answer. The node may hang, so only a report of a new leader allows another. */
     private boolean hasWaited;
 
+    /** First follower of this search that has accepted a connection, but has not answered in time. */
+    private @Nullable Route silent;
+
+    /** Address of the leader in the last answer of another node; empty if that has named none. */
+    private String reported = "";
+
     HelloLimits(SessionKeeper keeper) {
         this.keeper = keeper;
     }
@@ -40,6 +47,8 @@ final class HelloLimits {
     void welcomed() {
         isLeaderGone = false;
         hasWaited = false;
+        silent = null;
+        reported = "";
     }
 
     /** Notes that a connection has failed, without a timeout. */
@@ -52,6 +61,7 @@ final class HelloLimits {
         boolean isNew = !leader.isEmpty() && !leader.equals(keeper.routes().leader());
         isLeaderGone |= isNew || isToLastLeader(from);
         hasWaited &= !isNew;
+        reported = answer.getLeaderAddress();
     }
 
     private boolean isToLastLeader(Connection connection) {
@@ -75,7 +85,14 @@ final class HelloLimits {
     long extend(Connection attempt, long now) {
         long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt(), of(attempt, 0))
                 - (now - attempt.helloAt());
-        return left > 0 ? left : extendIfIdle(attempt, now);
+        if (left > 0 || !hasReachedFollower(attempt)) {
+            return left;
+        }
+        left = extendForFleet(attempt, now);
+        if (left <= 0 && silent == null) {
+            silent = attempt.route();
+        }
+        return left;
     }
 
     /**
@@ -86,7 +103,7 @@ final class HelloLimits {
         return age > 0 ? Math.min(age + firstLimit, HANDSHAKES_FACTOR * firstLimit) : 0;
     }
 
-    private long extendIfIdle(Connection attempt, long now) {
+    private long extendForFleet(Connection attempt, long now) {
         Lease lease = attempt.session().lease();
         if (lease == null || !isLeaderGone || hasWaited || !mayWaitFor(attempt)) {
             return 0;
@@ -97,9 +114,19 @@ final class HelloLimits {
     }
 
     private boolean mayWaitFor(Connection attempt) {
-        return attempt.session().isIdle()
-                && !keeper.isClosing()
-                && attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0
+        return !keeper.isClosing() && (attempt.session().isIdle() || seemsOverloaded(attempt.route()));
+    }
+
+    /**
+     * Returns whether load explains the silence of a follower better than a failure. Without its leader and two
+     * followers, a cluster of up to six has no majority. A node that another one reports as the leader has just run.
+     */
+    private boolean seemsOverloaded(Route follower) {
+        return silent != null && (!silent.equals(follower) || follower.address().equals(reported));
+    }
+
+    private boolean hasReachedFollower(Connection attempt) {
+        return attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0
                 && !keeper.routes().isIndirect()
                 && keeper.routes().toFollowers().contains(attempt.route());
     }
