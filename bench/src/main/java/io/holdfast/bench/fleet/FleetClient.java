@@ -60,6 +60,9 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private Query.@Nullable Builder check;
     private String leader = "";
     private String hint = "";
+    private String reported = "";
+    private String silent = "";
+    private boolean hasWaited;
     private boolean isWelcomed;
     private boolean isIdle;
     private boolean isLost;
@@ -133,9 +136,15 @@ final class FleetClient implements Driver, PlainSocket.Listener {
 
     private void checkAttempt(PlainSocket attempt) {
         long end = attempt.begunAt + welcome.getTtlMillis() / 3;
-        if (isIdle && attempt.isConnected() && !attempt.address.equals(leader) && millis() < end) {
+        boolean isFollower = attempt.isConnected() && !attempt.address.equals(leader);
+        boolean seemsOverloaded =
+                !silent.isEmpty() && (!silent.equals(attempt.address) || attempt.address.equals(reported));
+        boolean mayWait = isFollower && !hasWaited && (isIdle || seemsOverloaded);
+        if (mayWait && millis() < end) {
             due = end;
         } else {
+            hasWaited |= mayWait;
+            silent = silent.isEmpty() && isFollower ? attempt.address : silent;
             broken();
         }
     }
@@ -250,6 +259,8 @@ final class FleetClient implements Driver, PlainSocket.Listener {
             }
         } else {
             hint = frame.getNotLeader().getLeaderAddress();
+            reported = hint;
+            hasWaited &= hint.isEmpty() || hint.equals(leader);
             leave(hint.isEmpty() || hint.equals(leader) ? backoff() : 0);
         }
     }
@@ -260,6 +271,9 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         leader = from.address;
         isWelcomed = true;
         failures = 0;
+        hasWaited = false;
+        reported = "";
+        silent = "";
         turn = 0; // the addresses are in the order of the names, so this is the likely successor
         silentFrom = millis();
         deferredUntil = silentFrom + accepted.getDeferMillis();
