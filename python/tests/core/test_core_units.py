@@ -309,20 +309,42 @@ def test_search_tries_the_likely_successor_first_and_waits_only_for_followers():
     assert not search.times_out(successor, 9, True, 30)
 
 
+def search_after_failover(search=None):
+    """Returns a search whose leader n1 has failed, and the routes to n2, n3 and n4."""
+    members = [pb.Member(node=node, address=node + ":1") for node in ("n1", "n2", "n3", "n4")]
+    search = search or Search(("n1:1",))
+    search.welcomed(Route("n1:1"), pb.Welcome(node="n1", members=members), 0)
+    search.refused(Route("n1:1"))
+    return search, *(Route(each.address) for each in members[1:])
+
+
 def test_session_in_use_waits_longer_only_after_a_sign_of_overload():
-    members = [pb.Member(node=node, address=node + ":1") for node in ("n1", "n2", "n3")]
-    leader, successor, other = (Route(each.address) for each in members)
-    search = Search(("n1:1",))
-    for _ in range(2):  # each Welcome begins anew
-        search.welcomed(leader, pb.Welcome(node="n1", members=members), 0)
-        search.refused(leader)
-        assert search.times_out(other, 4, True, 0, is_used=True), "it has accepted no connection"
-        assert search.times_out(successor, 4, True, 30, is_used=True)
-        assert search.times_out(successor, 4, True, 30, is_used=True), "it may hang"
-        assert not search.times_out(other, 9, True, 30, is_used=True)
-        search.redirected(other, pb.NotLeader(leader_address=successor.address))
-        assert not search.times_out(successor, 9, True, 30, is_used=True)
-        assert search.times_out(successor, 11, True, 30, is_used=True)
+    search, first, second, third = search_after_failover()
+    assert search.times_out(second, 0.6, True, 0, 20), "it has accepted no connection"
+    assert search.times_out(first, 2.9, True, 30, 20)
+    assert search.times_out(first, 2.9, True, 30, 20), "it may hang"
+    assert not search.times_out(second, 2.9, True, 30, 20)
+    search.redirected(second, pb.NotLeader(leader_address=first.address))
+    assert not search.times_out(first, 2.9, True, 30, 20)
+    assert search.times_out(third, 2.9, True, 30, 20), "another node leads"
+
+
+@pytest.mark.parametrize("is_welcomed", [False, True])
+def test_an_answer_ends_the_sign_of_overload(is_welcomed):
+    search, first, second, _ = search_after_failover()
+    assert search.times_out(first, 0.6, True, 30, 20)
+    if is_welcomed:
+        search_after_failover(search)
+    else:
+        search.redirected(first, pb.NotLeader())
+    assert search.times_out(second, 2.9, True, 30, 20)
+
+
+@pytest.mark.parametrize(("ttl", "left", "limit"), [(300, 200, 3), (6, 5, 2), (10, 1.5, 1.5)])
+def test_longer_wait_of_a_session_in_use_is_bounded(ttl, left, limit):
+    search, first, second, _ = search_after_failover()
+    assert search.times_out(first, 0.6, True, ttl, left)
+    assert [search.times_out(second, limit + more, True, ttl, left) for more in (-0.01, 0.01)] == [False, True]
 
 
 def search_behind_round_robin(nodes, down, turn, is_frozen):

@@ -256,8 +256,8 @@ class Keeper:
     def _check(self, stream: Stream, now: float) -> None:
         if not self._heartbeat:
             ttl = self.session.ttl if self.session.id and stream.wire.is_connected and not self.close_by else 0
-            is_used = not self._was_idle or self._is_in_use()
-            if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl, is_used=is_used):
+            left = None if self._was_idle and not self._is_in_use() else self.session.seconds_left
+            if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl, left):
                 self._leave("no answer")
         elif self._heartbeat.is_silent(now):
             self.search.suspect(stream.route, now)

@@ -36,7 +36,7 @@ class Search:
         self._followers: list[Route] = []
         self._is_leader_gone = self._has_waited = False
         self._silent: Route | None = None
-        """First follower of this search that has accepted a connection, but has not answered in time."""
+        """First follower of this search that has accepted a connection, but has not answered since."""
         self._is_outside = False
         self._needs_relay = bool(leader and leader.relay)
         """Whether the last Welcome came through a relay, except for one that only shortened a late return."""
@@ -110,12 +110,13 @@ class Search:
         self.due = now + self._pause * self._random.uniform(0.5, 1)
         return None
 
-    def times_out(self, route: Route, seconds: float, resumes: bool, ttl: float, *, is_used: bool = False) -> bool:
+    def times_out(self, route: Route, seconds: float, resumes: bool, ttl: float, left: float | None = None) -> bool:
         """Returns whether to give up Hello, and counts that. `ttl` is 0 unless a session that stays open is connected.
 
         After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So a session
         waits longer for a follower of its last leader, once for each report of a new leader. It does so only if that
-        leader is gone, because the grace period may run otherwise. A session in use also needs a sign of overload.
+        leader is gone, because the grace period may run otherwise. A session in use passes the seconds that are `left`
+        of its lease. It also needs a sign of overload, and leaves other attempts as much of the lease as it takes.
         """
         is_detour = route.entry not in self._reached and route.entry not in self._endpoints
         if self._fallback and self.timeouts and is_detour and seconds > _DETOUR_SECONDS:
@@ -128,8 +129,9 @@ class Search:
             self._detours += is_over
             return is_over
         has_reached_follower = ttl > 0 and route in self._followers
-        may_wait = self._is_leader_gone and not self._has_waited and (not is_used or self._seems_overloaded(route))
-        longer = ttl / 3 if has_reached_follower and may_wait else 0
+        may_wait = self._is_leader_gone and not self._has_waited and (left is None or self._seems_overloaded(route))
+        most = ttl / 3 if left is None else min(ttl / 3, 3, left)
+        longer = most if has_reached_follower and may_wait else 0
         if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
             return False
         self.timeouts += 1
@@ -144,7 +146,9 @@ class Search:
         Without its leader and two followers, a cluster of up to six has no majority. A node that another one reports
         as the leader has just run.
         """
-        return self._silent is not None and (self._silent != follower or follower.address == self._reported)
+        leader = Route(self._reported)
+        is_likely = follower == leader if leader in self._followers else follower != self._silent
+        return self._silent is not None and is_likely
 
     def refused(self, route: Route) -> None:
         """Notes that a TCP connection has failed to open, without a timeout."""
@@ -160,6 +164,8 @@ class Search:
         is_new = Route(answer.leader_address) in self._followers
         self._is_leader_gone |= is_new or source == self.leader
         self._has_waited &= not is_new
+        if source == self._silent:
+            self._silent = None
         if (address := answer.leader_address) and Route(address, source.entry) not in self._skipped:
             routes = [Route(address)]
             if answer.relays and address not in self._reached:

@@ -73,6 +73,11 @@ class Session:
         return self._valid_from + self.grace if self.state is SessionState.CONNECTED else 0.0
 
     @property
+    def seconds_left(self) -> float:
+        """Time until the lease is lost without another keep-alive."""
+        return self._valid_from + self.ttl - time.monotonic()
+
+    @property
     def ended(self) -> bool:
         return self.failure is not None or (self.id != 0 and self.state is SessionState.LOST)
 

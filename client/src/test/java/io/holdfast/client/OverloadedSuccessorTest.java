@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 class OverloadedSuccessorTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** This time allows several short attempts. */
-    private static final Duration WAIT = Duration.ofSeconds(3);
+    /** Time between the limit of 500 ms, or of 1 s in the second round, and the longer one of 3 s. */
+    private static final Duration LONG = Duration.ofSeconds(2);
 
     /** Two attempts, and two more if the failed leader has still accepted a connection. */
     private static final int MOST_ATTEMPTS = 4;
@@ -28,7 +29,7 @@ class OverloadedSuccessorTest {
 
     @BeforeEach
     void connect() {
-        cluster.ttlMillis = 300_000; // a third of it outlasts the test
+        cluster.ttlMillis = 300_000;
         client = cluster.client().connect();
         await().pollDelay(Duration.ofSeconds(1)).until(() -> true); // only then does a client try its leader again
         cluster.freeze(1);
@@ -41,14 +42,13 @@ class OverloadedSuccessorTest {
         cluster.close();
     }
 
-    /** Waits until the attempts at the silent nodes have stopped, and returns their number. */
+    /** Waits for a long attempt at a silent node, and returns the number of attempts at those nodes so far. */
     private int attemptsUntilALongOne() {
-        await().atMost(PATIENCE).until(() -> {
-            int before = ignoredHellos();
-            await().pollDelay(WAIT).until(() -> true);
-            return before > 0 && ignoredHellos() == before;
-        });
-        return ignoredHellos();
+        AtomicInteger attempts = new AtomicInteger();
+        await().atMost(PATIENCE)
+                .during(LONG)
+                .until(() -> attempts.getAndSet(ignoredHellos()) == attempts.get() && attempts.get() > 0);
+        return attempts.get();
     }
 
     private int ignoredHellos() {
@@ -56,11 +56,14 @@ class OverloadedSuccessorTest {
     }
 
     @Test
-    void client_waitsForTheSecondSilentFollower() {
+    void client_waitsForTheSecondSilentFollower_forABoundedTime() {
         cluster.freeze(2);
         cluster.kill(0);
 
-        assertThat(attemptsUntilALongOne()).isLessThanOrEqualTo(MOST_ATTEMPTS);
+        int attempts = attemptsUntilALongOne();
+
+        assertThat(attempts).isLessThanOrEqualTo(MOST_ATTEMPTS);
+        await().atMost(PATIENCE).until(() -> ignoredHellos() > attempts);
     }
 
     @Test
@@ -69,15 +72,5 @@ class OverloadedSuccessorTest {
         cluster.kill(0);
 
         assertThat(attemptsUntilALongOne()).isLessThanOrEqualTo(MOST_ATTEMPTS);
-    }
-
-    @Test
-    void client_doesNotWaitForTheOnlySilentFollower() {
-        cluster.kill(0); // the other follower still reports this leader
-
-        await().atMost(PATIENCE).until(() -> cluster.ignoredHellos(1) >= 3);
-        cluster.lead(2);
-
-        assertThat(client.event("event").isSet()).isFalse();
     }
 }

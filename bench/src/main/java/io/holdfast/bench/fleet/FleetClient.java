@@ -37,6 +37,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     private static final long INTERVAL = 500;
     private static final long SILENCE = 1_200;
     private static final long HELLO_LIMIT = 500;
+    private static final long MOST_HELLO_LIMIT = 3_000;
     private static final long FIRST_BACKOFF = 20;
     private static final long MOST_BACKOFF = 200;
     private static final long CHECK_PAUSE = 1_000;
@@ -135,10 +136,12 @@ final class FleetClient implements Driver, PlainSocket.Listener {
     }
 
     private void checkAttempt(PlainSocket attempt) {
-        long end = attempt.begunAt + welcome.getTtlMillis() / 3;
+        long ttl = welcome.getTtlMillis();
+        long inUse = Math.min(MOST_HELLO_LIMIT, (leaseFrom + ttl - attempt.begunAt) / 2);
+        long end = attempt.begunAt + (isIdle ? ttl / 3 : Math.min(ttl / 3, inUse));
         boolean isFollower = attempt.isConnected() && !attempt.address.equals(leader);
-        boolean seemsOverloaded =
-                !silent.isEmpty() && (!silent.equals(attempt.address) || attempt.address.equals(reported));
+        boolean seemsOverloaded = !silent.isEmpty()
+                && (reported.isEmpty() ? !silent.equals(attempt.address) : reported.equals(attempt.address));
         boolean mayWait = isFollower && !hasWaited && (isIdle || seemsOverloaded);
         if (mayWait && millis() < end) {
             due = end;
@@ -259,8 +262,9 @@ final class FleetClient implements Driver, PlainSocket.Listener {
             }
         } else {
             hint = frame.getNotLeader().getLeaderAddress();
-            reported = hint;
-            hasWaited &= hint.isEmpty() || hint.equals(leader);
+            reported = hint.equals(leader) ? "" : hint;
+            hasWaited &= reported.isEmpty();
+            silent = silent.equals(from.address) ? "" : silent;
             leave(hint.isEmpty() || hint.equals(leader) ? backoff() : 0);
         }
     }

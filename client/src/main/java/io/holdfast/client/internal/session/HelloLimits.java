@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Time limits for the answer to {@code Hello}, in nanoseconds. Each notice of the leader restarts the limit.
  *
  * <p>After a failover, a whole fleet connects at once, and each repeated attempt makes the nodes slower. So a session
- * waits longer for a follower of its last leader, if it is idle or the cluster seems overloaded. It does so only if that
- * leader is gone, because the grace period may run otherwise. This class belongs to the session thread and is not thread-safe.
+ * waits longer for a follower of its last leader, if it is idle or the cluster seems overloaded. It does so only if
+ * that leader is gone, because the grace period may run otherwise. This class belongs to the session thread and is not
+ * thread-safe.
  */
 final class HelloLimits {
     private static final long RESUME_MILLIS = 500;
@@ -34,10 +35,10 @@ final class HelloLimits {
     /** True after a long wait without an answer. The node may hang, so only a report of a new leader allows another. */
     private boolean hasWaited;
 
-    /** First follower of this search that has accepted a connection, but has not answered in time. */
+    /** First follower of this search that has accepted a connection, but has not answered since. */
     private @Nullable Route silent;
 
-    /** Address of the leader in the last answer of another node; empty if that has named none. */
+    /** Address of the new leader in the last answer of another node; empty if that has named none. */
     private String reported = "";
 
     HelloLimits(SessionKeeper keeper) {
@@ -61,7 +62,10 @@ final class HelloLimits {
         boolean isNew = !leader.isEmpty() && !leader.equals(keeper.routes().leader());
         isLeaderGone |= isNew || isToLastLeader(from);
         hasWaited &= !isNew;
-        reported = answer.getLeaderAddress();
+        reported = isNew ? answer.getLeaderAddress() : "";
+        if (from.route().equals(silent)) {
+            silent = null;
+        }
     }
 
     private boolean isToLastLeader(Connection connection) {
@@ -108,21 +112,29 @@ final class HelloLimits {
         if (lease == null || !isLeaderGone || hasWaited || !mayWaitFor(attempt)) {
             return 0;
         }
-        long left = lease.ttlNanos() / 3 - (now - attempt.helloAt());
+        long limit = attempt.session().isIdle() ? lease.ttlNanos() / 3 : inUse(lease, now);
+        long left = limit - (now - attempt.helloAt());
         hasWaited = left <= 0;
-        return Math.min(TimeUnit.MILLISECONDS.toNanos(RESUME_MILLIS), left); // a call must not wait any longer
+        return Math.min(TimeUnit.MILLISECONDS.toNanos(RESUME_MILLIS), left); // a call may shorten the wait
+    }
+
+    /** Returns the longer limit of a session in use. The attempt leaves the others as much of the lease as it takes. */
+    static long inUse(Lease lease, long now) {
+        long most = Math.min(TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS), lease.ttlNanos() / 3);
+        return Math.min(most, lease.nanosLeft(now));
     }
 
     private boolean mayWaitFor(Connection attempt) {
-        return !keeper.isClosing() && (attempt.session().isIdle() || seemsOverloaded(attempt.route()));
+        return !keeper.isClosing()
+                && (attempt.session().isIdle() || seemsOverloaded(attempt.route(), silent, reported));
     }
 
     /**
      * Returns whether load explains the silence of a follower better than a failure. Without its leader and two
      * followers, a cluster of up to six has no majority. A node that another one reports as the leader has just run.
      */
-    private boolean seemsOverloaded(Route follower) {
-        return silent != null && (!silent.equals(follower) || follower.address().equals(reported));
+    static boolean seemsOverloaded(Route follower, @Nullable Route silent, String reported) {
+        return silent != null && (reported.isEmpty() ? !silent.equals(follower) : reported.equals(follower.address()));
     }
 
     private boolean hasReachedFollower(Connection attempt) {

@@ -68,6 +68,11 @@ final class Lease {
         return ttlNanos;
     }
 
+    /** Returns the time until the lease is lost; not positive if it has expired. */
+    long nanosLeft(long now) {
+        return ttlNanos - (now - validFrom);
+    }
+
     long graceNanos() {
         return graceNanos;
     }
