@@ -230,7 +230,7 @@ public final class ProcessCluster implements AutoCloseable {
     public void dumpThreads() {
         nodes.values().stream()
                 .filter(node -> !node.isDown() && !node.hasEndedByItself())
-                .forEach(node -> node.signal("QUIT"));
+                .forEach(ServerProcess::dumpThreads);
     }
 
     /** Stops the node with SIGTERM, waits until it has ended, and returns its exit code. */

@@ -109,6 +109,17 @@ final class ServerProcess {
         Children.signal(running(), signal);
     }
 
+    /** Makes the process write its stacks into its log, unless it ends meanwhile, as after a refused start. */
+    void dumpThreads() {
+        try {
+            signal("QUIT");
+        } catch (ClusterFaultException e) {
+            if (!hasEndedByItself()) {
+                throw e;
+            }
+        }
+    }
+
     /** Removes its data, like a broken disk. */
     void wipe() {
         if (process != null) {
