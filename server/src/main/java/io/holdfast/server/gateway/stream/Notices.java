@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,12 +20,16 @@ final class Notices {
     /** Time after which a waiting Hello needs the next notice. That takes a round, and the client waits 500 ms. */
     static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Streams from which the lag of the event loops counts. The attempts of fewer clients overload no leader. */
+    static final int FLEET = 100;
+
     /** Bytes between two keep-alives from which a connection receives requests. Pings of HTTP/2 are fewer. */
     private static final long PROGRESS_BYTES = 256;
 
     private final ClusterDirectory directory;
     private final Confirmations confirmations;
     private final FlowControl flow;
+    private final LoopLag lag = new LoopLag(System::nanoTime);
     private final Map<SessionStream, Listener> listeners = new ConcurrentHashMap<>();
     private final Set<Listener> waiting = ConcurrentHashMap.newKeySet();
     private volatile Notice current = Notice.getDefaultInstance();
@@ -74,7 +79,7 @@ final class Notices {
     /** Reads the current facts, and sends them to the clients that wait for Welcome. */
     void tick(LeaderTerm term, long now) {
         List<Member> members = directory.members();
-        int millis = confirmations.recentMillis();
+        int millis = Math.max(confirmations.recentMillis(), lag.millis());
         // Each keep-alive compares the facts, which is fast for the same object.
         if (millis != current.getConfirmMillis() || !members.equals(current.getMembersList())) {
             current = Notice.newBuilder()
@@ -113,6 +118,10 @@ final class Notices {
         Listener listener = listeners.get(stream);
         if (listener == null) {
             return;
+        }
+        ScheduledExecutorService loop = stream.identity.eventLoop();
+        if (loop != null && listeners.size() >= FLEET) {
+            lag.probe(loop);
         }
         synchronized (listener) { // so that older facts cannot overtake newer ones
             Notice facts = current;

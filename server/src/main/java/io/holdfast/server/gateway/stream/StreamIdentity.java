@@ -8,6 +8,7 @@ import io.holdfast.statemachine.access.Caller;
 import io.holdfast.statemachine.access.Policy;
 import io.holdfast.statemachine.log.SessionMode;
 import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,12 @@ final class StreamIdentity {
     /** Returns the number of bytes that have arrived over the TCP connection. */
     long receivedBytes() {
         return origin == null ? 0 : origin.connection().receivedBytes();
+    }
+
+    /** Returns the event loop of the TCP connection; null if the stream has none. */
+    @Nullable
+    ScheduledExecutorService eventLoop() {
+        return origin == null ? null : origin.connection().eventLoop();
     }
 
     /** Closes the TCP connection, with all its streams, some moments later. */

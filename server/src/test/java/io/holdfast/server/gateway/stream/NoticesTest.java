@@ -4,20 +4,34 @@ package io.holdfast.server.gateway.stream;
 import static io.holdfast.server.fixture.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Attributes;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.holdfast.protocol.v1.ClientFrame;
 import io.holdfast.protocol.v1.Hello;
 import io.holdfast.protocol.v1.KeepAlive;
 import io.holdfast.protocol.v1.Member;
 import io.holdfast.protocol.v1.ServerFrame;
+import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.fixture.Configs;
+import io.holdfast.server.gateway.connection.ClientConnections;
+import io.holdfast.server.gateway.connection.ConnectionReserve;
+import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +129,56 @@ class NoticesTest {
         tickAndKeepAlive(stream);
 
         assertThat(notices()).containsExactly(List.of(member("n1")), List.of(member("n1"), member("n2")));
+    }
+
+    /** Sends the Hello of the test's client over a connection of that loop. */
+    private SessionStream helloOn(ManualLoop loop) {
+        SocketAddress peer = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        var connections = new ClientConnections(
+                SecurityConfig.Quotas.NONE,
+                new ConnectionReserve(1_000, 0),
+                new LimitMetrics(new SimpleMeterRegistry()),
+                () -> false);
+        connections.accepted(peer, 0, () -> {}).runsOn(loop);
+        var call = new SimpleForwardingServerCall<Void, Void>(null) {
+            @Override
+            public Attributes getAttributes() {
+                return Attributes.newBuilder()
+                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, peer)
+                        .build();
+            }
+        };
+        AtomicReference<SessionStream> stream = new AtomicReference<>();
+        connections.interceptCall(call, new Metadata(), (_, _) -> {
+            stream.set(hello(true));
+            return new ServerCall.Listener<>() {};
+        });
+        return stream.get();
+    }
+
+    private void greetOthers(int count) {
+        for (int i = 0; i < count; i++) {
+            leader.hello(new FakeClient(), Hello.newBuilder().setAcceptsNotices(true));
+        }
+    }
+
+    @Test
+    void lagOfAnEventLoop_isReported_onlyToAFleet() {
+        ManualLoop loop = new ManualLoop();
+        SessionStream stream = helloOn(loop);
+        awaitWelcome();
+        greetOthers(Notices.FLEET - 2);
+        tickAndKeepAlive(stream);
+        assertThat(loop.tasks).as("probes").isEmpty();
+
+        greetOthers(1);
+        tickAndKeepAlive(stream);
+
+        assertThat(loop.tasks).as("probes").hasSize(1);
+        eventually("the highest lag is reported", Duration.ofSeconds(30), () -> {
+            tickAndKeepAlive(stream);
+            return client.frames.stream().anyMatch(frame -> frame.getNotice().getConfirmMillis() == 3_200);
+        });
     }
 
     @Test
