@@ -275,6 +275,7 @@ final class FleetClient implements Driver, PlainSocket.Listener {
         leader = from.address;
         isWelcomed = true;
         failures = 0;
+        confirm = 0;
         hasWaited = false;
         reported = "";
         silent = "";

@@ -132,9 +132,9 @@ final class SessionLease {
         disconnectedAt = now;
     }
 
-    synchronized void detach(long now) {
+    synchronized void detach(long graceFrom) {
         inGrace = confirmed && mode == SessionMode.STREAM; // other callers cannot notice the end of the stream
-        disconnectedAt = now;
+        disconnectedAt = graceFrom;
     }
 
     synchronized boolean renew(long now) {

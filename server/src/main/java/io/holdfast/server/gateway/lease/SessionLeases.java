@@ -137,9 +137,11 @@ public final class SessionLeases {
      * Notes that the connection of the session has ended. The grace period begins, but only if a message has arrived
      * over the connection. Otherwise, the client did not wait for the answer of the leader, and will try again; it has
      * its full time to live for that.
+     *
+     * @param graceFrom the start of the grace period; now or later
      */
-    public void detach(SessionId session, long now) {
-        of(session).ifPresent(lease -> lease.detach(now));
+    public void detach(SessionId session, long graceFrom) {
+        of(session).ifPresent(lease -> lease.detach(graceFrom));
         mustScan = true;
     }
 

@@ -162,7 +162,8 @@ final class KeepAliveReceiver {
                 confirmed(now, session, source, nonce);
             });
         }
-        streamOf.apply(session).ifPresent(stream -> notices.keepAlive(stream, source.isPartOf(stream)));
+        streamOf.apply(session)
+                .ifPresent(stream -> notices.keepAlive(stream, source.isPartOf(stream), source.isResting()));
     }
 
     /**

@@ -23,6 +23,9 @@ final class Notices {
     /** Streams from which the lag of the event loops counts. The attempts of fewer clients overload no leader. */
     static final int FLEET = 100;
 
+    /** Longest time for which a client stays with a silent leader. It adds twice the reported time. */
+    private static final long SILENCE_MILLIS = 1_200;
+
     /** Bytes between two keep-alives from which a connection receives requests. Pings of HTTP/2 are fewer. */
     private static final long PROGRESS_BYTES = 256;
 
@@ -33,6 +36,7 @@ final class Notices {
     private final Map<SessionStream, Listener> listeners = new ConcurrentHashMap<>();
     private final Set<Listener> waiting = ConcurrentHashMap.newKeySet();
     private volatile Notice current = Notice.getDefaultInstance();
+    private volatile int lagMillis;
 
     /** Stream that accepts notices. The object guards the fields that are not volatile. */
     private static final class Listener {
@@ -41,6 +45,8 @@ final class Notices {
         volatile long sentAt;
         volatile boolean awaitsRound;
         long receivedBytes;
+        long ttlMillis;
+        volatile int lagMillis;
 
         Listener(SessionStream stream, long now) {
             this.stream = stream;
@@ -60,7 +66,7 @@ final class Notices {
         listeners.put(stream, listener);
         waiting.add(listener);
         if (stream.isClosed()) {
-            remove(stream);
+            var _ = remove(stream);
         }
     }
 
@@ -68,18 +74,48 @@ final class Notices {
         return listeners.containsKey(stream);
     }
 
-    /** Removes a stream that has ended. */
-    void remove(SessionStream stream) {
-        Listener listener = listeners.remove(stream);
-        if (listener != null) {
-            waiting.remove(listener);
+    /** Reports a lag right after Welcome, because the client could leave before its first keep-alive is read. */
+    void welcomed(SessionStream stream, long ttlMillis) {
+        Listener listener = listeners.get(stream);
+        if (listener == null) {
+            return;
         }
+        synchronized (listener) {
+            listener.ttlMillis = ttlMillis;
+            Notice facts = factsFor(listener, ttlMillis);
+            if (listener.lagMillis > 0) {
+                listener.sent = facts;
+                stream.notice(facts);
+            }
+        }
+    }
+
+    /** Adds as much of the lag as leaves the client half of that lease to find the successor of a silent leader. */
+    private Notice factsFor(Listener listener, long leaseMillis) {
+        Notice facts = current;
+        long most = (leaseMillis / 2 - SILENCE_MILLIS) / 2 / 100 * 100;
+        int millis = Math.clamp(most, 0, lagMillis);
+        listener.lagMillis = millis;
+        return millis > facts.getConfirmMillis()
+                ? facts.toBuilder().setConfirmMillis(millis).build()
+                : facts;
+    }
+
+    /** Removes a stream that has ended. Returns the nanoseconds by which the lag delays the reaction of its client. */
+    long remove(SessionStream stream) {
+        Listener listener = listeners.remove(stream);
+        if (listener == null) {
+            return 0;
+        }
+        waiting.remove(listener);
+        return TimeUnit.MILLISECONDS.toNanos(2L * listener.lagMillis);
     }
 
     /** Reads the current facts, and sends them to the clients that wait for Welcome. */
     void tick(LeaderTerm term, long now) {
         List<Member> members = directory.members();
-        int millis = Math.max(confirmations.recentMillis(), lag.millis());
+        int millis = confirmations.recentMillis();
+        lagMillis = lag.millis();
         // Each keep-alive compares the facts, which is fast for the same object.
         if (millis != current.getConfirmMillis() || !members.equals(current.getMembersList())) {
             current = Notice.newBuilder()
@@ -113,8 +149,9 @@ final class Notices {
      * Sends a notice after a keep-alive of the stream's session, if one is due.
      *
      * @param isOnStream whether the keep-alive has arrived over this stream, so that its answer is the proof
+     * @param isResting whether it continues a rest, which may take a third of the TTL
      */
-    void keepAlive(SessionStream stream, boolean isOnStream) {
+    void keepAlive(SessionStream stream, boolean isOnStream, boolean isResting) {
         Listener listener = listeners.get(stream);
         if (listener == null) {
             return;
@@ -124,7 +161,7 @@ final class Notices {
             lag.probe(loop);
         }
         synchronized (listener) { // so that older facts cannot overtake newer ones
-            Notice facts = current;
+            Notice facts = factsFor(listener, isResting ? listener.ttlMillis * 2 / 3 : listener.ttlMillis);
             long received = stream.identity.receivedBytes();
             boolean isBusy = received - listener.receivedBytes >= PROGRESS_BYTES || flow.isPaused(stream);
             boolean hasChanged = !facts.equals(listener.sent);

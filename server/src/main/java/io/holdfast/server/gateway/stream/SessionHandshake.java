@@ -332,6 +332,7 @@ final class SessionHandshake {
         SessionStream before = streams.attach(session, stream);
         stream.identity.attached(new Caller(row.getUser(), session.value()));
         stream.welcome(session, quotas.attached(session, stream), welcome(term, stream, session, row));
+        streams.notices().welcomed(stream, row.getTtl() / 1_000_000);
         logins.endInvalid(List.of(stream), term.kernel().policy()); // the rules may have changed since Hello
         if (before != null && before != stream) {
             before.refuse("The session has a newer connection.", true);

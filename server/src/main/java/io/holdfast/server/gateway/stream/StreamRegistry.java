@@ -89,11 +89,12 @@ final class StreamRegistry {
 
     /**
      * Removes a stream that has ended. The grace period of its session begins, unless the session has another stream.
+     * It begins later if a reported lag lets the client notice the end later.
      */
     void remove(SessionStream stream) {
         open.remove(stream);
         flow.gone(stream);
-        notices.remove(stream);
+        long lagNanos = notices.remove(stream);
         stream.releaseClaim();
         cursors.closeAll(stream);
         SessionId session = stream.session();
@@ -101,7 +102,7 @@ final class StreamRegistry {
             count(stream, -1);
             LeaderTerm now = leadership.current();
             if (now != null) {
-                now.leases().detach(session, System.nanoTime());
+                now.leases().detach(session, System.nanoTime() + lagNanos);
             }
             keepAlives.end(session, "The session has no connection.");
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LoopLagTest {
     private final ManualLoop loop = new ManualLoop();
-    private long now = Long.MAX_VALUE - MILLISECONDS.toNanos(300); // the clock wraps in each test
+    private long now = Long.MAX_VALUE - MILLISECONDS.toNanos(300); // the clock wraps after 300 ms
     private final LoopLag lag = new LoopLag(() -> now);
 
     private void pass(long millis) {

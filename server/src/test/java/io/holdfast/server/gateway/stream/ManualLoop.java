@@ -25,6 +25,11 @@ final class ManualLoop extends ScheduledThreadPoolExecutor {
         return null;
     }
 
+    @Override
+    public void execute(Runnable task) {
+        throw new AssertionError("Netty would run this task before it polls its sockets");
+    }
+
     void turn() {
         List<Runnable> due = List.copyOf(tasks);
         tasks.clear();

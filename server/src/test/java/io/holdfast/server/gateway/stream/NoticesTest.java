@@ -18,16 +18,19 @@ import io.holdfast.server.config.SecurityConfig;
 import io.holdfast.server.fixture.Configs;
 import io.holdfast.server.gateway.connection.ClientConnections;
 import io.holdfast.server.gateway.connection.ConnectionReserve;
+import io.holdfast.server.gateway.lease.SessionLeases;
 import io.holdfast.server.metrics.LimitMetrics;
 import io.holdfast.server.raft.LogBatch;
 import io.holdfast.server.raft.ReplicatedLog;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +40,9 @@ import org.junit.jupiter.api.Test;
 
 class NoticesTest {
     private final List<Member> members = new CopyOnWriteArrayList<>(List.of(member("n1")));
-    private final LeadingGateway leader =
-            new LeadingGateway(Configs.of("notices", Path.of("unused"), 1), new Directory());
+    private final LeadingGateway leader = new LeadingGateway(
+            Configs.of("notices", Path.of("unused"), 1).leases(Duration.ofSeconds(10), Duration.ofSeconds(2)),
+            new Directory());
     private final FakeClient client = new FakeClient();
     private long now = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
 
@@ -162,23 +166,66 @@ class NoticesTest {
         }
     }
 
+    private static int lastConfirmMillis(FakeClient of) {
+        return of.frames.stream()
+                .filter(ServerFrame::hasNotice)
+                .mapToInt(frame -> frame.getNotice().getConfirmMillis())
+                .reduce(0, (_, later) -> later);
+    }
+
+    /** Returns the stream of a client in a fleet, after it has received the highest lag for its TTL of 10 s. */
+    private SessionStream overload() {
+        SessionStream stream = helloOn(new ManualLoop());
+        awaitWelcome();
+        greetOthers(Notices.FLEET - 1);
+        eventually("the lag is reported", Duration.ofSeconds(30), () -> {
+            tickAndKeepAlive(stream);
+            return lastConfirmMillis(client) == 1_900;
+        });
+        return stream;
+    }
+
     @Test
-    void lagOfAnEventLoop_isReported_onlyToAFleet() {
+    void eventLoop_isProbed_onlyForAFleet() {
         ManualLoop loop = new ManualLoop();
         SessionStream stream = helloOn(loop);
         awaitWelcome();
         greetOthers(Notices.FLEET - 2);
         tickAndKeepAlive(stream);
-        assertThat(loop.tasks).as("probes").isEmpty();
+        assertThat(loop.tasks).isEmpty();
 
         greetOthers(1);
         tickAndKeepAlive(stream);
 
-        assertThat(loop.tasks).as("probes").hasSize(1);
-        eventually("the highest lag is reported", Duration.ofSeconds(30), () -> {
-            tickAndKeepAlive(stream);
-            return client.frames.stream().anyMatch(frame -> frame.getNotice().getConfirmMillis() == 3_200);
+        assertThat(loop.tasks).hasSize(1);
+    }
+
+    @Test
+    void lag_followsWelcome_andLeavesHalfOfTheLease() {
+        SessionStream stream = overload();
+
+        Map.of(4_000, 400, 10_000, 1_900, 60_000, 3_200).forEach((ttl, expected) -> {
+            FakeClient other = new FakeClient();
+            leader.hello(other, Hello.newBuilder().setAcceptsNotices(true).setTtlMillis(ttl));
+            eventually("a notice follows", Duration.ofSeconds(30), () -> lastConfirmMillis(other) == expected);
         });
+        leader.context.streams.notices().keepAlive(stream, true, true);
+        assertThat(lastConfirmMillis(client)).as("during a rest").isEqualTo(1_000);
+    }
+
+    @Test
+    void reportedLag_postponesTheGracePeriod_asMuchAsTheReactionOfTheClient() {
+        SessionStream stream = overload();
+        SessionLeases leases = leader.gateway.leaderTerm().leases();
+        long total = TimeUnit.MILLISECONDS.toNanos(2 * 1_900 + 2_000);
+
+        long before = System.nanoTime();
+        leases.renewAll(before);
+        leader.callOf(stream).onError(new IOException("reset"));
+        long after = System.nanoTime();
+
+        assertThat(leases.markExpired(before + total)).isEmpty();
+        assertThat(leases.markExpired(after + total + 1)).contains(stream.session());
     }
 
     @Test
