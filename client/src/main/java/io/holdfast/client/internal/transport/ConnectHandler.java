@@ -40,8 +40,8 @@ final class ConnectHandler extends ChannelDuplexHandler {
     @SuppressWarnings("FutureReturnValueIgnored") // the promise reports the result
     public void connect(
             ChannelHandlerContext context, SocketAddress target, SocketAddress local, ChannelPromise promise) {
-        progress.begin(ConnectProgress.Step.LOOK_UP);
         CompletableFuture<InetAddress> looked = names.lookUp(node);
+        progress.begin(looked.isDone() ? ConnectProgress.Step.START : ConnectProgress.Step.LOOK_UP);
         Future<?> limit = context.executor()
                 .schedule(
                         () -> fail(

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 public final class ConnectProgress {
     /** The steps of a connection in their order. */
     public enum Step {
+        START("the client had not begun the connection yet: its own process is overloaded or suspended"),
         LOOK_UP("its name was not resolved: the name server does not answer"),
         CONNECT("nothing answered the TCP connection: the host is down, or a firewall drops the packets"),
         HANDSHAKE("the TCP connection was accepted, but nothing was sent over it: this is not a Holdfast client port, "
@@ -27,7 +28,7 @@ public final class ConnectProgress {
     }
 
     private final LongSupplier nanoTime;
-    private volatile Step step = Step.LOOK_UP;
+    private volatile Step step = Step.START;
     private final long createdAt;
     private final AtomicLong lostNanos = new AtomicLong();
     private volatile long lastBytesAt;

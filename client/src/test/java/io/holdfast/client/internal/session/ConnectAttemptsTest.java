@@ -27,6 +27,15 @@ class ConnectAttemptsTest {
     }
 
     @Test
+    void attemptThatHasNotBegun_blamesTheClient_andNoNameServer() {
+        ConnectProgress progress = new ConnectProgress();
+        attempts.begin("a:1", progress);
+        attempts.endUnanswered("a:1", progress);
+
+        assertThat(attempts.text()).contains("its own process is overloaded").doesNotContain("name server");
+    }
+
+    @Test
     void text_namesTheSuccessor_thatALeaderReportsOverItsConnection() {
         attempts.end("a:1", "answered", "cluster", "b:1");
 
