@@ -33,6 +33,9 @@ public final class NodeTraining {
     /** Time for each wait of a training. The process that has started it ends it earlier. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
+    /** Node without plain frames. While it leads, the Java client uses gRPC, as all other clients do. */
+    static final String GRPC_NODE = "n2";
+
     private NodeTraining() {}
 
     /** Runs the training in the folder that the argument names. Ends the process while the nodes still run. */
@@ -62,7 +65,9 @@ public final class NodeTraining {
         Path config = configure(folder);
         Main.run("node", "--version"); // sets the properties of a node
         Node first = Node.start(ConfigReader.read(config, "n1"));
-        Node second = Node.start(ConfigReader.read(config, "n2"));
+        String grpcOnly = Files.readString(config) + "sessions: {plain-frames: false}\n";
+        Node second =
+                Node.start(ConfigReader.read(Files.writeString(folder.resolve("grpc.yaml"), grpcOnly), GRPC_NODE));
         NodeThreads.create("n3", () -> Runtime.getRuntime().halt(Main.run("node", "-c", config.toString(), "-n", "n3")))
                 .start();
         loadMessages(ClientFrame.getDefaultInstance(), new HashSet<>());

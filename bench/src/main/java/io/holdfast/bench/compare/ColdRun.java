@@ -120,11 +120,8 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
             return;
         }
         if (cluster.product == Product.HOLDFAST) {
-            time(
-                    cluster,
-                    List.of(
-                            command.get(0),
-                            "prepare")); // as `up` does; the launcher has its own class path and archive
+            // The launcher has its own class path and archive. Commands use no profiles.
+            time(cluster, List.of(command.get(0), "prepare", "--training=0s"));
         }
         cluster.start();
         List<Double> times = new ArrayList<>();

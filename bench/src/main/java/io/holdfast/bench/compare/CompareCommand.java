@@ -85,7 +85,9 @@ public final class CompareCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
         Path folder = Layout.newResults("compare");
-        NodeLaunch.prepare(System.err::println);
+        if (!isQuick) {
+            NodeLaunch.prepareFully(System.err::println);
+        }
         Report report = new Report(folder);
         report.note("Java " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " processors");
         boolean isComplete = true;

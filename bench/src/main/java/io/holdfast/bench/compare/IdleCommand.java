@@ -88,7 +88,7 @@ public final class IdleCommand implements Callable<Integer> {
             System.err.println("--second-connections is " + secondConnections + "; use a number from 0.");
             return 2;
         }
-        NodeLaunch.prepare(System.err::println);
+        NodeLaunch.prepareFully(System.err::println);
         Path folder = Layout.newResults("idle");
         long lost = 0;
         try {

@@ -2,6 +2,7 @@
 package io.holdfast.bench.compare;
 
 import io.holdfast.bench.driver.Operation;
+import io.holdfast.cli.node.NodeLaunch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,7 @@ public final class KeysCommand implements Callable<Integer> {
             throw wrong("Use --warmups from 0, and at least 1 window of 1s to 300s.");
         }
         Path folder = Layout.newResults("keys");
+        NodeLaunch.prepareFully(System.err::println);
         try (Deployment large = new Deployment(Product.HOLDFAST, folder.resolve("large"))) {
             fill(large, largeKeys);
             try (Deployment small = new Deployment(Product.HOLDFAST, folder.resolve("small"))) {

@@ -37,7 +37,7 @@ public final class RestartsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        NodeLaunch.prepare(System.err::println);
+        NodeLaunch.prepareFully(System.err::println);
         try (Deployment cluster = new Deployment(Product.HOLDFAST, Layout.newResults("restarts"))) {
             print("new cluster, all nodes ready", timed(cluster::start));
             long added = 0;

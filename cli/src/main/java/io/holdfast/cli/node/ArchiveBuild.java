@@ -20,20 +20,20 @@ import org.rocksdb.util.Environment;
  * more then convert the recordings.
  */
 final class ArchiveBuild {
-    /** Upper bound on the time of the training, and on that of the conversion. */
+    /** Upper bound on the time of the training without its load, and on that of the conversion. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Duration of the load from which the profiles come. */
-    private static final int LOAD_SECONDS = 4;
-
     private final ClassArchive archive;
+    private final Duration load;
     private final List<Process> processes = new ArrayList<>();
 
     /** @param main the name of the training, whose package uses this one */
     private record Part(Path file, String main, boolean hasProfiles) {}
 
-    ArchiveBuild(ClassArchive archive) {
+    /** @param load the duration of the calls from which the profiles come */
+    ArchiveBuild(ClassArchive archive, Duration load) {
         this.archive = archive;
+        this.load = load;
     }
 
     void run() throws IOException, InterruptedException {
@@ -46,14 +46,14 @@ final class ArchiveBuild {
         Path folder = Files.createTempDirectory("holdfast-training-");
         try {
             for (Part part : parts) {
-                start(recording(part, folder), part.main(), folder.toString(), String.valueOf(LOAD_SECONDS));
+                start(recording(part, folder), part.main(), folder.toString(), String.valueOf(load.toMillis()));
             }
-            await();
+            await(PATIENCE.plus(load));
 
             for (Part part : parts) {
                 start(converting(part, folder));
             }
-            await();
+            await(PATIENCE);
             unpack(library);
             for (Path file : files) {
                 FileTrees.syncEntry(next(file)); // the JVM does not check the content of an archive
@@ -85,6 +85,9 @@ final class ArchiveBuild {
     private static List<String> recording(Part part, Path folder) {
         return List.of(
                 "-XX:TieredStopAtLevel=" + (part.hasProfiles() ? 4 : 1),
+                // A node compiles each method that the training has compiled, even if only its start calls it.
+                "-XX:Tier3InvocationThreshold=200",
+                "-XX:Tier0InvokeNotifyFreqLog=7",
                 "-XX:AOTMode=record",
                 "-XX:AOTConfiguration=" + folder.resolve(part.main()),
                 "-XX:+UnlockDiagnosticVMOptions",
@@ -117,9 +120,9 @@ final class ArchiveBuild {
         processes.add(process.start());
     }
 
-    private void await() throws IOException, InterruptedException {
+    private void await(Duration limit) throws IOException, InterruptedException {
         boolean hasEnded =
-                Polling.within(PATIENCE, () -> hasFailed() || processes.stream().noneMatch(Process::isAlive));
+                Polling.within(limit, () -> hasFailed() || processes.stream().noneMatch(Process::isAlive));
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -4,6 +4,7 @@ package io.holdfast.cli.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,12 @@ import java.util.regex.Pattern;
  * @param jars the start of the class path of a node; an archive cannot contain classes from folders
  */
 record ClassArchive(Path file, List<String> jars) {
+    /** Duration of the training's load while a user waits for a start. It loads the classes, but gives few profiles. */
+    static final Duration SHORT_TRAINING = Duration.ofSeconds(4);
+
+    /** Duration in which two cores compile the common calls fully. A node reuses only the profiles of such methods. */
+    static final Duration FULL_TRAINING = Duration.ofMinutes(1);
+
     /** Options with which the operator decides about archives. The JVM refuses some of them beside an AOT cache. */
     private static final Pattern OWN_CHOICE = Pattern.compile("-Xshare|-XX:(Shared|AOT|ArchiveClasses|DumpLoaded)");
 
@@ -83,12 +90,12 @@ record ClassArchive(Path file, List<String> jars) {
     }
 
     /** Replaces the archives; see {@link ArchiveBuild}. Processes that run keep the earlier files. */
-    void create() throws IOException, InterruptedException {
+    void create(Duration training) throws IOException, InterruptedException {
         if (!isAttempted()) {
             Files.deleteIfExists(file);
             Files.deleteIfExists(ofCommands());
             Files.writeString(keyFile(), key()); // first, so that a failure does not delay every later start
         }
-        new ArchiveBuild(this).run();
+        new ArchiveBuild(this, training).run();
     }
 }

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,13 +99,22 @@ public final class NodeLaunch {
      * Blocks for about half a minute then.
      */
     public static void prepare(Consumer<String> report) {
+        prepare(report, ClassArchive.SHORT_TRAINING);
+    }
+
+    /** Does the same as {@link #prepare}, but with the training of {@code holdfast prepare}: a minute longer. */
+    public static void prepareFully(Consumer<String> report) {
+        prepare(report, ClassArchive.FULL_TRAINING);
+    }
+
+    private static void prepare(Consumer<String> report, Duration training) {
         Optional<ClassArchive> archive = ClassArchive.of(classPath());
         try {
             if (archive.isPresent()
                     && Files.isWritable(archive.get().file().resolveSibling("."))
                     && !archive.get().isAttempted()) {
                 report.accept("archiving classes, so that nodes and commands start faster; this is needed once");
-                archive.get().create();
+                archive.get().create(training);
             }
         } catch (IOException e) {
             // Nodes also run without an archive. `holdfast prepare` reports the cause.

@@ -4,23 +4,38 @@ package io.holdfast.cli.node;
 import io.holdfast.cli.common.Subcommand;
 import io.holdfast.server.remote.CommandFailedException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Creates the {@link ClassArchive} of an installation. */
 @Command(
         name = "prepare",
         description = {
-            "Archives classes beside the jars, so that nodes and commands start faster.",
-            "Run it after each upgrade of Holdfast or Java. `holdfast up` does so itself."
+            "Archives classes and profiles beside the jars, so that nodes and commands start faster, and nodes reach"
+                    + " their full speed sooner.",
+            "Run it after each upgrade of Holdfast or Java. `holdfast up` does so itself, with a training of 4s."
         })
 public final class PrepareCommand extends Subcommand {
+    /** Upper bound, because the temporary cluster keeps its log and snapshots on disk. */
+    private static final Duration LONGEST_TRAINING = Duration.ofMinutes(5);
+
+    @Option(
+            names = "--training",
+            paramLabel = "DURATION",
+            description = "Time for which a temporary cluster serves calls, at most 5m. Default: 1m.")
+    private Duration training = ClassArchive.FULL_TRAINING;
+
     @Override
     public Integer call() throws InterruptedException {
+        if (training.compareTo(LONGEST_TRAINING) > 0) {
+            throw usage("--training is " + training.toSeconds() + "s; write at most 5m");
+        }
         ClassArchive archive = ClassArchive.of(NodeLaunch.classPath())
                 .orElseThrow(() -> new CommandFailedException("the classes are not in jars; use bin/holdfast"));
         try {
-            archive.create();
+            archive.create(training);
         } catch (IOException e) {
             throw new CommandFailedException(
                     archive.file() + " cannot be created (" + e

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,7 @@ class ClassArchiveTest {
                 ClassArchive.of(List.of("classes", jar.toString())).orElseThrow();
         assertThat(archive.isAttempted()).isFalse();
 
-        assertThatThrownBy(archive::create).hasMessageContaining(archive.file() + ".log");
+        assertThatThrownBy(() -> archive.create(Duration.ZERO)).hasMessageContaining(archive.file() + ".log");
 
         assertThat(archive.file()).doesNotExist();
         assertThat(archive.isAttempted()).isTrue();
