@@ -4,6 +4,7 @@ package io.holdfast.bench;
 import io.holdfast.chaos.cluster.Await;
 import io.holdfast.chaos.cluster.ClusterPlan;
 import io.holdfast.chaos.cluster.ProcessCluster;
+import io.holdfast.cli.node.NodeLaunch;
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
 import io.holdfast.client.value.SharedValue;
@@ -72,6 +73,7 @@ final class LargeStateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        NodeLaunch.prepareFully(System.err::println); // later benchmarks use the same archive
         try (ProcessCluster cluster = ProcessCluster.start(
                 ClusterPlan.of(3).withSettings(PATIENT).withJvmOptions(nodeOptions.toArray(String[]::new)))) {
             cluster.keepFolder(true); // shows why a run failed

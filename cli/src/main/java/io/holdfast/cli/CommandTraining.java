@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** Process that the JVM records for the archive of the commands. It is also the load of {@link NodeTraining}. */
 public final class CommandTraining {
+    private static final int TRANSFER_ATTEMPTS = 3;
     private static final List<String> COMMANDS = List.of(
             "status",
             "set dict key value",
@@ -27,7 +28,6 @@ public final class CommandTraining {
             "queue put queue item",
             "queue get queue",
             "objects",
-            "leader transfer n1",
             "snapshot n1");
 
     private CommandTraining() {}
@@ -52,14 +52,24 @@ public final class CommandTraining {
                 useObjects(client);
             }
             Duration third = Duration.ofMillis(Long.parseLong(arguments[1])).dividedBy(3);
+            transfer("n1", config);
             TrainingLoad.run(address, third.multipliedBy(2));
-            Main.run("leader", "transfer", NodeTraining.GRPC_NODE, "--config=" + config);
+            transfer(NodeTraining.GRPC_NODE, config);
             TrainingLoad.run(address, third);
             Files.delete(config);
             System.exit(ExitCode.OK);
         } catch (Exception e) {
             LoggerFactory.getLogger(CommandTraining.class).error("training failed", e);
             System.exit(ExitCode.FAILED);
+        }
+    }
+
+    /** Makes a node the leader, which decides the transport of the load. A failure only costs profiles. */
+    private static void transfer(String node, Path config) {
+        for (int attempt = 0; attempt < TRANSFER_ATTEMPTS; attempt++) {
+            if (Main.run("leader", "transfer", node, "--config=" + config) == ExitCode.OK) {
+                return;
+            }
         }
     }
 

@@ -36,6 +36,13 @@ public final class NodeTraining {
     /** Node without plain frames. While it leads, the Java client uses gRPC, as all other clients do. */
     static final String GRPC_NODE = "n2";
 
+    /** Settings with which the cluster fits a small temporary folder. */
+    private static final String SETTINGS = """
+            cluster: training
+            snapshots: {log-bytes: 16MiB}
+            disk: {low: 32MiB, critical: 16MiB}
+            """;
+
     private NodeTraining() {}
 
     /** Runs the training in the folder that the argument names. Ends the process while the nodes still run. */
@@ -82,7 +89,7 @@ public final class NodeTraining {
     }
 
     private static Path configure(Path folder) throws IOException {
-        StringBuilder yaml = new StringBuilder("cluster: training\nnodes:\n");
+        StringBuilder yaml = new StringBuilder(SETTINGS).append("nodes:\n");
         for (String name : List.of("n1", "n2", "n3")) {
             yaml.append("  %s: {data: %1$s, client: %s, raft: %s, http: %s}\n"
                     .formatted(name, FreePorts.next(), FreePorts.next(), FreePorts.next()));

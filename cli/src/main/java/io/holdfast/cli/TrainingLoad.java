@@ -3,6 +3,7 @@ package io.holdfast.cli;
 
 import io.holdfast.client.HoldfastClient;
 import io.holdfast.client.dict.SharedDict;
+import io.holdfast.client.errors.HoldfastException;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.client.lock.SharedLockTable;
 import io.holdfast.client.queue.SharedQueue;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 final class TrainingLoad {
     private static final int CLIENTS = 4;
 
-    /** Number of keys. They exceed the decoded rows, so that the nodes use all layers of the store. */
+    /** Number of keys. It exceeds the cache of decoded rows, so the nodes use all layers of the store. */
     private static final int KEYS = 200_000;
 
     private static final int BURST = 256;
@@ -29,17 +31,22 @@ final class TrainingLoad {
 
     private TrainingLoad() {}
 
-    /** Blocks for the given time, and until each client has finished its round. Throws the failure of a call. */
+    /**
+     * Blocks for the given time, and until each client has finished its round. A client ends early if a call fails, for
+     * example after a pause of the machine. That only costs profiles.
+     */
     static void run(String address, Duration time) throws InterruptedException, ExecutionException {
         long end = System.nanoTime() + time.toNanos();
-        Callable<Integer> caller = () -> {
+        Callable<String> caller = () -> {
             try (HoldfastClient client = HoldfastClient.connect(address)) {
-                return call(client, end);
+                return "caller ended rounds=" + call(client, end);
+            } catch (HoldfastException | CompletionException e) {
+                return "caller failed cause=" + e;
             }
         };
         try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
-            for (Future<Integer> done : threads.invokeAll(Collections.nCopies(CLIENTS, caller))) {
-                System.out.println("caller ended rounds=" + done.get());
+            for (Future<String> done : threads.invokeAll(Collections.nCopies(CLIENTS, caller))) {
+                System.out.println(done.get());
             }
         }
     }
@@ -58,7 +65,7 @@ final class TrainingLoad {
             dict.put(key, key);
             queue.put(String.valueOf(dict.get(key)));
             queue.take();
-            if (++rounds % ROUNDS_PER_BURST == 0) {
+            if (rounds++ % ROUNDS_PER_BURST == 0) {
                 Stream.generate(() -> dict.putAsync(randomKey(), value))
                         .limit(BURST)
                         .toList()

@@ -92,6 +92,7 @@ class HoldfastCommandTest {
             member       | name a command: list, add, remove, replace
             leader       | name a command: transfer
             up --timeout=soon | Invalid value for option '--timeout': 'soon' is not a duration
+            prepare --training=5m1ms | --training is longer than 5m
             """)
     void badUsage_isOneLineAndAHint_andEndsWith2(String command, String message) {
         assertThat(execute(command.split(" "))).isEqualTo(ExitCode.UNUSABLE);

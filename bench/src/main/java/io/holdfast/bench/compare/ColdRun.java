@@ -120,8 +120,8 @@ record ColdRun(Deployment cluster, Report report, Figures figures, boolean isPro
             return;
         }
         if (cluster.product == Product.HOLDFAST) {
-            // The launcher has its own class path and archive. Commands use no profiles.
-            time(cluster, List.of(command.get(0), "prepare", "--training=0s"));
+            // The same as `up` does. The launcher has its own class path and archive.
+            time(cluster, List.of(command.get(0), "prepare", "--training=4s"));
         }
         cluster.start();
         List<Double> times = new ArrayList<>();

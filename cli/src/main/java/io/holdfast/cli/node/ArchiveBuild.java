@@ -44,6 +44,7 @@ final class ArchiveBuild {
         Path library = archive.libraries().resolve(Environment.getJniLibraryFileName("rocksdb"));
         List<Path> files = List.of(library, archive.ofCommands(), archive.file());
         Path folder = Files.createTempDirectory("holdfast-training-");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUpQuietly(folder, files), "training-clean-up"));
         try {
             for (Part part : parts) {
                 start(recording(part, folder), part.main(), folder.toString(), String.valueOf(load.toMillis()));
@@ -60,11 +61,24 @@ final class ArchiveBuild {
                 Files.move(next(file), file, StandardCopyOption.ATOMIC_MOVE);
             }
         } finally {
-            processes.forEach(process -> process.destroyForcibly().onExit().join());
-            FileTrees.delete(folder);
-            for (Path file : files) {
-                Files.deleteIfExists(next(file));
-            }
+            cleanUp(folder, files);
+        }
+    }
+
+    /** Ends the processes, and deletes all temporary files. A repeated call does nothing. */
+    private synchronized void cleanUp(Path folder, List<Path> files) throws IOException {
+        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        FileTrees.delete(folder);
+        for (Path file : files) {
+            Files.deleteIfExists(next(file));
+        }
+    }
+
+    private void cleanUpQuietly(Path folder, List<Path> files) {
+        try {
+            cleanUp(folder, files);
+        } catch (IOException e) {
+            // The process ends, and its caller has interrupted it. The files are temporary.
         }
     }
 
@@ -85,9 +99,11 @@ final class ArchiveBuild {
     private static List<String> recording(Part part, Path folder) {
         return List.of(
                 "-XX:TieredStopAtLevel=" + (part.hasProfiles() ? 4 : 1),
-                // A node compiles each method that the training has compiled, even if only its start calls it.
+                // The JVM's default thresholds. A node compiles each method that the training has compiled, and the
+                // thresholds of jvm.options would add many that only a start calls.
                 "-XX:Tier3InvocationThreshold=200",
                 "-XX:Tier0InvokeNotifyFreqLog=7",
+                "-Xms32m", // both JVMs run at the same time
                 "-XX:AOTMode=record",
                 "-XX:AOTConfiguration=" + folder.resolve(part.main()),
                 "-XX:+UnlockDiagnosticVMOptions",
@@ -105,7 +121,7 @@ final class ArchiveBuild {
                 "-XX:-AOTStubCaching");
     }
 
-    private void start(List<String> step, String... arguments) throws IOException {
+    private synchronized void start(List<String> step, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(NodeLaunch.java()));
         command.addAll(NodeLaunch.shippedOptions()); // those of the operator may name ports, files or a large heap
         command.addAll(step);

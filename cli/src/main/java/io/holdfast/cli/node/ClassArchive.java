@@ -26,7 +26,7 @@ record ClassArchive(Path file, List<String> jars) {
     /** Duration of the training's load while a user waits for a start. It loads the classes, but gives few profiles. */
     static final Duration SHORT_TRAINING = Duration.ofSeconds(4);
 
-    /** Duration in which two cores compile the common calls fully. A node reuses only the profiles of such methods. */
+    /** Duration in which two cores optimize the common calls. The archive has only profiles of optimized methods. */
     static final Duration FULL_TRAINING = Duration.ofMinutes(1);
 
     /** Options with which the operator decides about archives. The JVM refuses some of them beside an AOT cache. */

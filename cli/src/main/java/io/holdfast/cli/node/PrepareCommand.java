@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             "Run it after each upgrade of Holdfast or Java. `holdfast up` does so itself, with a training of 4s."
         })
 public final class PrepareCommand extends Subcommand {
-    /** Upper bound, because the temporary cluster keeps its log and snapshots on disk. */
+    /** Upper bound. It must stay below the patience of {@code NodeTraining}, which waits for the whole load. */
     private static final Duration LONGEST_TRAINING = Duration.ofMinutes(5);
 
     @Option(
@@ -30,16 +30,17 @@ public final class PrepareCommand extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         if (training.compareTo(LONGEST_TRAINING) > 0) {
-            throw usage("--training is " + training.toSeconds() + "s; write at most 5m");
+            throw usage("--training is longer than 5m; write a shorter duration");
         }
         ClassArchive archive = ClassArchive.of(NodeLaunch.classPath())
                 .orElseThrow(() -> new CommandFailedException("the classes are not in jars; use bin/holdfast"));
+        warn("training on a temporary cluster; this takes about " + (training.toSeconds() + 30) + " s");
         try {
             archive.create(training);
         } catch (IOException e) {
             throw new CommandFailedException(
                     archive.file() + " cannot be created (" + e
-                            + "); check that you may write to its folder. Nodes also run without it",
+                            + "); check that you may write to its folder, and that the temporary folder has room. Nodes also run without it",
                     e);
         }
         return print(
