@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -197,7 +198,7 @@ class LauncherTest {
         FileTime time = Files.getLastModifiedTime(jar);
         ClassArchive archive = ClassArchive.of(List.of(home + "/lib/holdfast-cli-1.jar", jar.toString()))
                 .orElseThrow();
-        assertThatThrownBy(archive::create).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> archive.create(Duration.ZERO)).isInstanceOf(IOException.class);
         Files.createFile(archive.file());
         Files.createFile(archive.ofCommands());
 
@@ -208,7 +209,7 @@ class LauncherTest {
         assertUnused(archive, "");
         Files.setLastModifiedTime(Files.writeString(jar, "22"), time);
         assertUnused(archive, "");
-        assertThatThrownBy(archive::create).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> archive.create(Duration.ZERO)).isInstanceOf(IOException.class);
         assertUnused(archive, "");
         assertThat(archive.ofCommands()).doesNotExist();
     }
