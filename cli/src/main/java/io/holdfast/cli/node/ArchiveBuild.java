@@ -96,18 +96,20 @@ final class ArchiveBuild {
         }
     }
 
-    private static List<String> recording(Part part, Path folder) {
-        return List.of(
+    private List<String> recording(Part part, Path folder) {
+        List<String> options = new ArrayList<>(List.of(
                 "-XX:TieredStopAtLevel=" + (part.hasProfiles() ? 4 : 1),
-                // The JVM's default thresholds. A node compiles each method that the training has compiled, and the
-                // thresholds of jvm.options would add many that only a start calls.
-                "-XX:Tier3InvocationThreshold=200",
-                "-XX:Tier0InvokeNotifyFreqLog=7",
                 "-Xms32m", // both JVMs run at the same time
                 "-XX:AOTMode=record",
                 "-XX:AOTConfiguration=" + folder.resolve(part.main()),
                 "-XX:+UnlockDiagnosticVMOptions",
-                part.hasProfiles() ? "-XX:+AOTRecordTraining" : "-XX:-AOTRecordTraining");
+                part.hasProfiles() ? "-XX:+AOTRecordTraining" : "-XX:-AOTRecordTraining"));
+        // A node compiles each method that the training has compiled. The low thresholds of jvm.options add many that
+        // only a start calls. A short load needs those thresholds to reach the path of an entry.
+        if (load.compareTo(ClassArchive.FULL_TRAINING) >= 0) {
+            options.addAll(List.of("-XX:Tier3InvocationThreshold=200", "-XX:Tier0InvokeNotifyFreqLog=7"));
+        }
+        return options;
     }
 
     private static List<String> converting(Part part, Path folder) {

@@ -102,7 +102,7 @@ public final class NodeLaunch {
         prepare(report, ClassArchive.SHORT_TRAINING);
     }
 
-    /** Does the same as {@link #prepare} with the training of {@code holdfast prepare}, so it blocks a minute longer. */
+    /** Does the same as {@link #prepare} with the training of {@code holdfast prepare}. Blocks a minute longer. */
     public static void prepareFully(Consumer<String> report) {
         prepare(report, ClassArchive.FULL_TRAINING);
     }

@@ -40,7 +40,8 @@ public final class PrepareCommand extends Subcommand {
         } catch (IOException e) {
             throw new CommandFailedException(
                     archive.file() + " cannot be created (" + e
-                            + "); check that you may write to its folder, and that the temporary folder has room. Nodes also run without it",
+                            + "); check that you may write to its folder, and that the temporary folder has room."
+                            + " Nodes also run without it",
                     e);
         }
         return print(
