@@ -27,6 +27,9 @@ final class ArchiveBuild {
     private final Duration load;
     private final List<Process> processes = new ArrayList<>();
 
+    /** True once the build has succeeded or failed by itself. */
+    private volatile boolean hasResult;
+
     /** @param main the name of the training, whose package uses this one */
     private record Part(Path file, String main, boolean hasProfiles) {}
 
@@ -60,6 +63,10 @@ final class ArchiveBuild {
                 FileTrees.syncEntry(next(file)); // the JVM does not check the content of an archive
                 Files.move(next(file), file, StandardCopyOption.ATOMIC_MOVE);
             }
+            hasResult = true;
+        } catch (IOException e) {
+            hasResult = true;
+            throw e;
         } finally {
             cleanUp(folder, files);
         }
@@ -67,6 +74,9 @@ final class ArchiveBuild {
 
     /** Ends the processes, and deletes all temporary files. A repeated call does nothing. */
     private synchronized void cleanUp(Path folder, List<Path> files) throws IOException {
+        if (!hasResult) { // first, because the end of the processes looks like a failure
+            archive.forgetAttempt();
+        }
         processes.forEach(process -> process.destroyForcibly().onExit().join());
         FileTrees.delete(folder);
         for (Path file : files) {

@@ -75,6 +75,13 @@ record ClassArchive(Path file, List<String> jars) {
         }
     }
 
+    /** Lets the next start repeat an interrupted attempt, unless an earlier one has left its archives. */
+    void forgetAttempt() throws IOException {
+        if (!Files.exists(file)) {
+            Files.deleteIfExists(keyFile());
+        }
+    }
+
     private Path keyFile() {
         return Path.of(file + ".key");
     }

@@ -36,4 +36,34 @@ class ClassArchiveTest {
         Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
         assertThat(archive.isAttempted()).isFalse();
     }
+
+    @Test
+    void interruptedTraining_isRepeated() throws IOException {
+        ClassArchive archive = emptyJarArchive();
+
+        interrupt(archive);
+
+        assertThat(archive.isAttempted()).isFalse();
+    }
+
+    @Test
+    void interruptedTraining_keepsTheEarlierArchives() throws IOException {
+        ClassArchive archive = emptyJarArchive();
+        assertThatThrownBy(() -> archive.create(Duration.ZERO)).isInstanceOf(IOException.class);
+        Files.createFile(archive.file());
+
+        interrupt(archive);
+
+        assertThat(archive.options("")).contains("-XX:AOTCache=" + archive.file());
+    }
+
+    private ClassArchive emptyJarArchive() throws IOException {
+        Path jar = Files.createFile(folder.resolve("holdfast-cli-1.jar"));
+        return ClassArchive.of(List.of(jar.toString())).orElseThrow();
+    }
+
+    private static void interrupt(ClassArchive archive) {
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> archive.create(Duration.ZERO)).isInstanceOf(InterruptedException.class);
+    }
 }
