@@ -27,8 +27,8 @@ final class ArchiveBuild {
     private final Duration load;
     private final List<Process> processes = new ArrayList<>();
 
-    /** True once the build has succeeded or failed by itself. */
-    private volatile boolean hasResult;
+    /** True if the build has failed without an interrupt. A later start would only fail again. */
+    private volatile boolean isBroken;
 
     /** @param main the name of the training, whose package uses this one */
     private record Part(Path file, String main, boolean hasProfiles) {}
@@ -63,18 +63,17 @@ final class ArchiveBuild {
                 FileTrees.syncEntry(next(file)); // the JVM does not check the content of an archive
                 Files.move(next(file), file, StandardCopyOption.ATOMIC_MOVE);
             }
-            hasResult = true;
         } catch (IOException e) {
-            hasResult = true;
+            isBroken = true;
             throw e;
         } finally {
             cleanUp(folder, files);
         }
     }
 
-    /** Ends the processes, and deletes all temporary files. A repeated call does nothing. */
+    /** Forgets an interrupted attempt, ends the processes, and deletes all temporary files. It may run twice. */
     private synchronized void cleanUp(Path folder, List<Path> files) throws IOException {
-        if (!hasResult) { // first, because the end of the processes looks like a failure
+        if (!isBroken) { // first, because the end of the processes looks like a failure
             archive.forgetAttempt();
         }
         processes.forEach(process -> process.destroyForcibly().onExit().join());

@@ -98,11 +98,15 @@ record ClassArchive(Path file, List<String> jars) {
 
     /** Replaces the archives; see {@link ArchiveBuild}. Processes that run keep the earlier files. */
     void create(Duration training) throws IOException, InterruptedException {
+        String key = key();
         if (!isAttempted()) {
             Files.deleteIfExists(file);
             Files.deleteIfExists(ofCommands());
-            Files.writeString(keyFile(), key()); // first, so that a failure does not delay every later start
+            Files.writeString(keyFile(), key); // first, so that a failure does not delay every later start
         }
         new ArchiveBuild(this, training).run();
+        if (!Files.exists(keyFile())) { // the attempt of another process was interrupted meanwhile
+            Files.writeString(keyFile(), key);
+        }
     }
 }
