@@ -30,6 +30,9 @@ final class ArchiveBuild {
     /** True if the build has failed without an interrupt. A later start would only fail again. */
     private volatile boolean isBroken;
 
+    /** True once a signal ends this process. The clean-up then kills the training, which is no failure. */
+    private volatile boolean isExiting;
+
     /** @param main the name of the training, whose package uses this one */
     private record Part(Path file, String main, boolean hasProfiles) {}
 
@@ -84,6 +87,7 @@ final class ArchiveBuild {
     }
 
     private void cleanUpQuietly(Path folder, List<Path> files) {
+        isExiting = true;
         try {
             cleanUp(folder, files);
         } catch (IOException e) {
@@ -150,7 +154,7 @@ final class ArchiveBuild {
     private void await(Duration limit) throws IOException, InterruptedException {
         boolean hasEnded =
                 Polling.within(limit, () -> hasFailed() || processes.stream().noneMatch(Process::isAlive));
-        if (Thread.interrupted()) {
+        if (Thread.interrupted() || isExiting) {
             throw new InterruptedException();
         }
         if (!hasEnded || hasFailed()) {

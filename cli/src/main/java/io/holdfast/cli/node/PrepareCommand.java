@@ -28,7 +28,7 @@ public final class PrepareCommand extends Subcommand {
     private Duration training = ClassArchive.FULL_TRAINING;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         if (training.compareTo(LONGEST_TRAINING) > 0) {
             throw usage("--training is longer than 5m; write a shorter duration");
         }
@@ -37,6 +37,9 @@ public final class PrepareCommand extends Subcommand {
         warn("training on a temporary cluster; this takes about " + (training.toSeconds() + 30) + " s");
         try {
             archive.create(training);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException("the training was interrupted; run the command again", e);
         } catch (IOException e) {
             throw new CommandFailedException(
                     archive.file() + " cannot be created (" + e
