@@ -91,6 +91,9 @@ public final class LeaderProbe {
          */
         boolean isGranted(PreVoteRequest request, int needed);
 
+        /** Notes the leader that has failed the last probe; null if there is none. */
+        void suspect(@Nullable String leader);
+
         /** Stands for election against that leader, if this node still follows it. */
         void stand(Silence against);
     }
@@ -137,10 +140,13 @@ public final class LeaderProbe {
         if (silence == null || silence.millis() < missedMillis()) {
             waiting = false;
             unanswered = false;
+            follower.suspect(null);
             return untilMissed > 0 ? untilMissed : missedMillis();
         }
         TermIndex last = follower.lastEntry();
-        if (last != null && isDead(silence) && silence.millis() >= patienceMillis(silence)) {
+        boolean isDead = last != null && isDead(silence);
+        follower.suspect(isDead || unanswered ? silence.leader() : null);
+        if (last != null && isDead && silence.millis() >= patienceMillis(silence)) {
             standWithMajority(silence, last);
         }
         return PROBE_MILLIS;

@@ -118,6 +118,11 @@ final class RaftFollower implements LeaderProbe.Follower {
     }
 
     @Override
+    public void suspect(@Nullable String leader) {
+        candidacy.suspect(leader);
+    }
+
+    @Override
     public void stand(LeaderProbe.Silence against) {
         candidacy.stand(against.leader());
     }

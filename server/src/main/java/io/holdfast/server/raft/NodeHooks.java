@@ -36,6 +36,7 @@ record NodeHooks(
         ApplyMetrics metrics,
         Elections elections,
         CandidateTimeout timeout,
+        Succession succession,
         RequestLimit requests)
         implements TransportHooks {
     private static final Duration REQUEST_PATIENCE = Duration.ofSeconds(1);
@@ -62,6 +63,7 @@ record NodeHooks(
                 metrics,
                 elections,
                 new CandidateTimeout(RaftSettings.of(config, group.storage()), elections::extraNanos),
+                new Succession(),
                 new RequestLimit(metrics.waits().of(DiskWaits.Part.REQUESTS), stalls, REQUEST_PATIENCE));
     }
 
@@ -138,10 +140,11 @@ record NodeHooks(
             throws IOException {
         requireAllowed(request);
         RequestVoteReplyProto reply = server.request(request);
-        if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
+        boolean isGranted = reply.getServerReply().getSuccess();
+        if (isGranted && !request.getPreVote()) {
             guard.sync();
         }
-        return counted(reply);
+        return counted(isGranted && request.getPreVote() ? succession.answer(request, reply) : reply);
     }
 
     private void requireAllowed(RequestVoteRequestProto request) throws IOException {

@@ -124,7 +124,9 @@ public final class RaftNode implements AutoCloseable {
             server.start();
             LogMark mark =
                     LogMark.follow(folder, member.self().toString(), state, metrics.waits(), LogMark.PROBE_MILLIS);
-            return new RaftNode(server, group, state, hooks, mark, stalls);
+            RaftNode node = new RaftNode(server, group, state, hooks, mark, stalls);
+            hooks.succession().attach(node);
+            return node;
         } catch (IOException | RuntimeException e) {
             server.close();
             state.close(); // Ratis does not close it if the start fails

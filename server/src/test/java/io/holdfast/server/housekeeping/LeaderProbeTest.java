@@ -28,6 +28,7 @@ class LeaderProbeTest {
         private final List<PreVoteRequest> asked = new ArrayList<>();
         private LeaderProbe.@Nullable Silence silence;
         private @Nullable TermIndex last = TermIndex.valueOf(2, 7);
+        private @Nullable String suspect;
         private boolean refused = true;
         private LeaderProbe.Reply role = LeaderProbe.Reply.LEADS;
         private int granted = 1;
@@ -64,6 +65,11 @@ class LeaderProbeTest {
             asked.add(request);
             whileAsking.run();
             return granted >= needed;
+        }
+
+        @Override
+        public void suspect(@Nullable String leader) {
+            suspect = leader;
         }
 
         @Override
@@ -146,6 +152,21 @@ class LeaderProbeTest {
         follower.silence = silence(750, 1, 3);
         assertThat(probe.grants(timedOut)).isTrue();
         assertThat(probe.grants(CANDIDATE)).isFalse();
+    }
+
+    @Test
+    void leader_isSuspected_fromAFailedProbe_untilItsNextMessage() {
+        follower.refused = false;
+        tickAt(5_000);
+        assertThat(follower.suspect).as("the leader answers").isNull();
+        follower.role = LeaderProbe.Reply.NONE;
+        tickAt(300);
+        assertThat(follower.suspect).isEqualTo("n1");
+        tickAt(0);
+        assertThat(follower.suspect).isNull();
+        follower.refused = true;
+        tickAt(300);
+        assertThat(follower.suspect).isEqualTo("n1");
     }
 
     @Test

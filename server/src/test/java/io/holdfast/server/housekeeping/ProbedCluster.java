@@ -153,6 +153,9 @@ final class ProbedCluster {
         }
 
         @Override
+        public void suspect(String leader) {}
+
+        @Override
         public void stand(LeaderProbe.Silence against) {
             candidates.add(number);
         }

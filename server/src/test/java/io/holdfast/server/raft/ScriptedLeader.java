@@ -53,9 +53,16 @@ final class ScriptedLeader implements AutoCloseable {
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
     private long repliedAt = System.nanoTime();
 
+    /** Index of the member that leads. */
+    int sender;
+
     /** Starts the follower from a data folder, as a node does. */
     ScriptedLeader(Path data) throws IOException {
-        Configs configs = Configs.of("scripted", data, 3).electionMin(Duration.ofMinutes(10));
+        this(data, 3);
+    }
+
+    ScriptedLeader(Path data, int members) throws IOException {
+        Configs configs = Configs.of("scripted", data, members).electionMin(Duration.ofMinutes(10));
         peers = configs.members().stream()
                 .map(member -> PeerIds.peer(
                         PeerIds.of(member.name(), "1"),
@@ -117,7 +124,7 @@ final class ScriptedLeader implements AutoCloseable {
                 .setServerRequest(header().setCallId(Math.max(1, System.nanoTime() - repliedAt)))
                 .setLeaderTerm(term)
                 .setLeaderCommit(-1)
-                .addCommitInfos(ProtoUtils.toCommitInfoProto(peers.get(0), committed));
+                .addCommitInfos(ProtoUtils.toCommitInfoProto(peers.get(sender), committed));
     }
 
     AppendEntriesReplyProto send(AppendEntriesRequestProto.Builder request) throws IOException {
@@ -168,7 +175,7 @@ final class ScriptedLeader implements AutoCloseable {
 
     private RaftRpcRequestProto.Builder header() {
         return RaftRpcRequestProto.newBuilder()
-                .setRequestorId(peers.get(0).getId().toByteString())
+                .setRequestorId(peers.get(sender).getId().toByteString())
                 .setReplyId(peers.get(1).getId().toByteString())
                 .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP));
     }
