@@ -91,7 +91,7 @@ public final class LeaderProbe {
          */
         boolean isGranted(PreVoteRequest request, int needed);
 
-        /** Notes the leader that has failed the last probe; null if there is none. */
+        /** Notes the silent leader that has not passed a probe yet; null if there is none. */
         void suspect(@Nullable String leader);
 
         /** Stands for election against that leader, if this node still follows it. */
@@ -144,10 +144,13 @@ public final class LeaderProbe {
             return untilMissed > 0 ? untilMissed : missedMillis();
         }
         TermIndex last = follower.lastEntry();
-        boolean isDead = last != null && isDead(silence);
-        follower.suspect(isDead || unanswered ? silence.leader() : null);
-        if (last != null && isDead && silence.millis() >= patienceMillis(silence)) {
-            standWithMajority(silence, last);
+        follower.suspect(silence.leader()); // the probe of a failed machine blocks beyond the minimum election timeout
+        if (last != null && isDead(silence)) {
+            if (silence.millis() >= patienceMillis(silence)) {
+                standWithMajority(silence, last);
+            }
+        } else if (!unanswered) {
+            follower.suspect(null);
         }
         return PROBE_MILLIS;
     }

@@ -28,25 +28,23 @@ public final class Candidacy {
         return raft.votes().allows(last) && raft.hooks().elections().isEligible() ? last : null;
     }
 
-    /** Lets this node stand against that leader in place of another follower; null if it must not. */
+    /** Lets this node soon stand against that leader in place of the other follower; null if it must not. */
     public void suspect(@Nullable String leader) {
-        raft.hooks().succession().suspect(leader);
+        raft.hooks().succession().suspect(leader, System.nanoTime());
     }
 
     /**
      * Starts an election if this node still follows that leader and has an entry of the leader's term. It sends itself
      * the request with which a leader transfers its leadership.
-     *
-     * @return whether the election has started
      */
-    public boolean stand(String leader) {
+    public void stand(String leader) {
         TermIndex last = lastEntry();
         if (last == null) {
-            return false;
+            return;
         }
         try {
             raft.hooks().beforeForcedElection();
-            return raft.server()
+            raft.server()
                     .startLeaderElection(RaftProtos.StartLeaderElectionRequestProto.newBuilder()
                             .setServerRequest(RaftProtos.RaftRpcRequestProto.newBuilder()
                                     .setRequestorId(RaftPeerId.valueOf(leader).toByteString())
@@ -54,12 +52,9 @@ public final class Candidacy {
                                     .setRaftGroupId(RaftProtos.RaftGroupIdProto.newBuilder()
                                             .setId(raft.groupId().toByteString())))
                             .setLeaderLastEntry(last.toProto())
-                            .build())
-                    .getServerReply()
-                    .getSuccess();
+                            .build());
         } catch (IOException e) {
             LOG.warn("election not started leader={} cause={}", leader, e.toString());
-            return false;
         }
     }
 }

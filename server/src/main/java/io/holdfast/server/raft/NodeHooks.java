@@ -139,12 +139,14 @@ record NodeHooks(
     public RequestVoteReplyProto receiveVote(RequestVoteRequestProto request, TransportHooks.VoteRequests server)
             throws IOException {
         requireAllowed(request);
+        if (request.getPreVote()) {
+            return counted(succession.answer(request, server));
+        }
         RequestVoteReplyProto reply = server.request(request);
-        boolean isGranted = reply.getServerReply().getSuccess();
-        if (isGranted && !request.getPreVote()) {
+        if (reply.getServerReply().getSuccess()) {
             guard.sync();
         }
-        return counted(isGranted && request.getPreVote() ? succession.answer(request, reply) : reply);
+        return counted(reply);
     }
 
     private void requireAllowed(RequestVoteRequestProto request) throws IOException {

@@ -155,7 +155,7 @@ class LeaderProbeTest {
     }
 
     @Test
-    void leader_isSuspected_fromAFailedProbe_untilItsNextMessage() {
+    void silentLeader_isSuspected_untilItAnswersOrSendsAMessage() {
         follower.refused = false;
         tickAt(5_000);
         assertThat(follower.suspect).as("the leader answers").isNull();
