@@ -22,6 +22,7 @@ import io.holdfast.protocol.v1.Value;
 import io.holdfast.protocol.v1.Welcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -131,7 +132,17 @@ final class FleetClient implements Driver, PlainSocket.Listener {
                 .toList();
         String address = hint.isEmpty() ? others.get(turn++ % others.size()) : hint;
         hint = "";
-        socket = new PlainSocket(host, address, SessionsGrpc.getConnectMethod().getFullMethodName(), this);
+        if (host.refusals().contains(address, millis())) {
+            broken();
+            return;
+        }
+        try {
+            socket = new PlainSocket(
+                    host, address, SessionsGrpc.getConnectMethod().getFullMethodName(), this);
+        } catch (ConnectException e) { // on loopback, a refusal arrives at once
+            host.refusals().note(address, millis());
+            throw e;
+        }
         due = millis() + (welcome.hasSession() ? HELLO_LIMIT : SETUP_LIMIT);
     }
 

@@ -12,12 +12,12 @@ import java.nio.channels.Selector;
  *
  * @param source the address from which the client connects
  */
-record Host(Selector selector, InetSocketAddress source) {
+record Host(Selector selector, Refusals refusals, InetSocketAddress source) {
     private static final int HOSTS = 250;
 
     /** Returns the host of a client, counted from 0. Only Linux has loopback addresses for more than the first. */
-    static Host of(Selector selector, int client) throws UnknownHostException {
+    static Host of(Selector selector, Refusals refusals, int client) throws UnknownHostException {
         byte[] address = {127, 0, 0, (byte) (1 + client % HOSTS)};
-        return new Host(selector, new InetSocketAddress(InetAddress.getByAddress(address), 0));
+        return new Host(selector, refusals, new InetSocketAddress(InetAddress.getByAddress(address), 0));
     }
 }

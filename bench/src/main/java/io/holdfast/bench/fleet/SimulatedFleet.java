@@ -22,10 +22,11 @@ public final class SimulatedFleet {
         int secondConnections = Integer.parseInt(arguments[1]);
         List<FleetClient> clients = new CopyOnWriteArrayList<>();
         Selector selector = Selector.open();
+        Refusals refusals = new Refusals();
         Thread requests = new Thread(() -> DriverMain.serve(() -> {
             int number = clients.size();
             FleetClient client =
-                    new FleetClient(Host.of(selector, number), addresses, number, number < secondConnections);
+                    new FleetClient(Host.of(selector, refusals, number), addresses, number, number < secondConnections);
             clients.add(client);
             client.awaitSession();
             return client;

@@ -40,10 +40,12 @@ class SimulatedFleetTest {
         String yaml = YAML.formatted(address, FreePorts.next(), FreePorts.next());
         try (LocalNodes nodes = new LocalNodes();
                 Selector selector = Selector.open()) {
+            Refusals refusals = new Refusals();
+            FleetClient client = new FleetClient(Host.of(selector, refusals, 0), List.of(address.toString()), 1, true);
+            runUntil(selector, client, () -> refusals.contains(address.toString(), FleetClient.millis()));
             nodes.start(ConfigReader.read(Files.writeString(folder.resolve("holdfast.yaml"), yaml), "n1"));
             try (HoldfastClient real = HoldfastClient.connect(address.toString())) {
                 var entries = real.dict("fleet", String.class, byte[].class);
-                FleetClient client = new FleetClient(Host.of(selector, 0), List.of(address.toString()), 1, true);
                 runUntil(selector, client, () -> client.session() != 0);
                 runUntil(selector, client, CompletableFuture.runAsync(() -> client.register("key"))::isDone);
                 assertThat(entries.keySet()).containsExactly("key");
