@@ -2,8 +2,10 @@
 package io.holdfast.server.config;
 
 import io.holdfast.protocol.text.Address;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 
 /** Host and port, written as {@code host:port}. The host of an IPv6 address has no brackets here. */
@@ -39,6 +41,19 @@ public record Endpoint(String host, int port) {
     public InetSocketAddress resolve() throws UnknownHostException {
         return new InetSocketAddress(
                 HostAddresses.SYSTEM.await(host, LOOK_UP_MILLIS).get(0), port);
+    }
+
+    /**
+     * Opens a connection, and closes it. The look-up of the name and the connection each block for at most that time.
+     *
+     * @throws java.net.ConnectException if the machine refuses the connection
+     * @throws IOException if the name is unknown, or the machine does not respond
+     */
+    public void probe(int millis) throws IOException {
+        try (Socket socket = new Socket()) {
+            InetAddress current = HostAddresses.SYSTEM.await(host, millis).get(0);
+            socket.connect(new InetSocketAddress(current, port), millis);
+        }
     }
 
     /** Returns whether the host stands for all addresses of a machine. Others cannot connect to such an address. */

@@ -2,7 +2,7 @@
 package io.holdfast.server.housekeeping;
 
 import io.holdfast.protocol.v1.PreVoteRequest;
-import io.holdfast.server.config.HostAddresses;
+import io.holdfast.server.config.Endpoint;
 import io.holdfast.server.discovery.PeerDiscovery;
 import io.holdfast.server.raft.Candidacy;
 import io.holdfast.server.raft.PeerIds;
@@ -10,9 +10,7 @@ import io.holdfast.server.raft.PeerRoutes;
 import io.holdfast.server.raft.RaftNode;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
@@ -85,11 +83,8 @@ final class RaftFollower implements LeaderProbe.Follower {
     }
 
     static boolean refuses(InetSocketAddress address) {
-        try (Socket socket = new Socket()) {
-            InetAddress current = HostAddresses.SYSTEM
-                    .await(address.getHostString(), PROBE_MILLIS)
-                    .get(0);
-            socket.connect(new InetSocketAddress(current, address.getPort()), PROBE_MILLIS);
+        try {
+            new Endpoint(address.getHostString(), address.getPort()).probe(PROBE_MILLIS);
             return false;
         } catch (ConnectException e) {
             return true;

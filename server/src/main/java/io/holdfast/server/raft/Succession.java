@@ -2,12 +2,8 @@
 package io.holdfast.server.raft;
 
 import io.holdfast.server.config.Endpoint;
-import io.holdfast.server.config.HostAddresses;
 import io.holdfast.server.transport.TransportHooks;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -97,10 +93,8 @@ final class Succession {
 
     /** Returns whether this node can connect. If a link works only towards this node, only the other one can win. */
     private static boolean accepts(Endpoint address) {
-        try (Socket socket = new Socket()) {
-            InetAddress host =
-                    HostAddresses.SYSTEM.await(address.host(), CONNECT_MILLIS).get(0);
-            socket.connect(new InetSocketAddress(host, address.port()), CONNECT_MILLIS);
+        try {
+            address.probe(CONNECT_MILLIS);
             return true;
         } catch (IOException e) {
             return false;
