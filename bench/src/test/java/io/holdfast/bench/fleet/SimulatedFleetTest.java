@@ -10,6 +10,7 @@ import io.holdfast.server.config.FreePorts;
 import io.holdfast.server.node.LocalNodes;
 import io.holdfast.server.node.Polling;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,26 @@ class SimulatedFleetTest {
                         .isTrue(); // without keep-alives
                 assertThat(client.session()).isZero();
             }
+        }
+    }
+
+    @Test
+    void client_skipsAnAddressThatHasRefusedAnotherOne_untilTheRefusalIsOld() throws IOException {
+        Endpoint address = FreePorts.next();
+        try (ServerSocket node = new ServerSocket();
+                Selector selector = Selector.open()) {
+            node.bind(address.resolve());
+            Refusals refusals = new Refusals();
+            FleetClient client = new FleetClient(Host.of(selector, refusals, 0), List.of(address.toString()), 1, true);
+
+            refusals.note(address.toString(), Long.MAX_VALUE); // never becomes old
+            client.timer();
+            assertThat(selector.keys()).isEmpty();
+
+            refusals.note(address.toString(), FleetClient.millis() - 100);
+            client.timer();
+            assertThat(selector.keys()).hasSize(1);
+            selector.keys().iterator().next().channel().close();
         }
     }
 
