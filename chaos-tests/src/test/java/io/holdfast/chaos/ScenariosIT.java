@@ -114,6 +114,32 @@ class ScenariosIT {
         }
     }
 
+    @Test
+    void followerWithTheSmallerId_succeedsAPausedLeader_althoughTheOtherOneTimesOutFirst() throws IOException {
+        ClusterPlan plan = ClusterPlan.of(3).shortLived().withSettings("raft: {election-min: 2s, election-max: 3s}\n");
+        try (ProcessCluster cluster = ProcessCluster.start(plan)) {
+            cluster.awaitAllReady();
+            cluster.terminate("n1");
+            Path config = cluster.config().file();
+            Files.writeString(config, Files.readString(config).replace("election-max: 3s", "election-max: 60s"));
+            String leader = cluster.leader();
+            cluster.restart("n1");
+            cluster.awaitAllReady();
+            String other = leader.equals("n2") ? "n3" : "n2";
+            cluster.awaitCaughtUp("n1");
+            cluster.awaitCaughtUp(other);
+
+            cluster.stop(leader);
+
+            Await.until(
+                    Duration.ofMinutes(1),
+                    () -> cluster.status("n1").getServing()
+                            || cluster.status(other).getServing(),
+                    "no follower has become the leader");
+            assertThat(cluster.status(other).getLeader()).isEqualTo("n1");
+        }
+    }
+
     private static long highestTerm(ProcessCluster cluster) {
         return cluster.nodes().stream()
                 .mapToLong(node -> cluster.status(node).getTerm())
