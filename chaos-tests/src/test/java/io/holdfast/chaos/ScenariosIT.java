@@ -121,6 +121,7 @@ class ScenariosIT {
             cluster.awaitAllReady();
             cluster.terminate("n1");
             Path config = cluster.config().file();
+            // Only n1 reads the file again, so its random election timeout is usually the longer one.
             Files.writeString(config, Files.readString(config).replace("election-max: 3s", "election-max: 60s"));
             String leader = cluster.leader();
             cluster.restart("n1");
