@@ -168,6 +168,11 @@ public final class FakeCluster implements AutoCloseable {
         return nodes.get(node).ignoredHellos.get();
     }
 
+    /** Returns the number of Hellos that a node has answered. */
+    int hellosAt(int node) {
+        return nodes.get(node).answeredHellos.get();
+    }
+
     /** Makes a node end each new stream of a session without a reason, as at its limit of TCP connections. */
     void endNewStreams(int node) {
         locked(() -> nodes.get(node).endsNewStreams = true);
@@ -664,6 +669,7 @@ public final class FakeCluster implements AutoCloseable {
         private final Server server;
         private final int port;
         private final AtomicInteger ignoredHellos = new AtomicInteger();
+        private final AtomicInteger answeredHellos = new AtomicInteger();
         private volatile boolean frozen;
         private volatile boolean behind;
         private volatile boolean endsNewStreams;
@@ -851,6 +857,7 @@ public final class FakeCluster implements AutoCloseable {
 
         private Session hello(Hello hello, StreamObserver<ServerFrame> out) {
             hellos++;
+            answeredHellos.incrementAndGet();
             lastHello = hello;
             if (!refusal.getDetail().isEmpty()) {
                 out.onNext(ServerFrame.newBuilder().setRefused(refusal).build());

@@ -2,6 +2,7 @@
 package io.holdfast.client.internal.session;
 
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Computes the delay before the next attempt to find the leader. The delay is short at first, because a failover is
@@ -18,6 +19,9 @@ final class Backoff {
     /** Number of consecutive hints that are followed without a delay. A longer chain is probably a cycle. */
     private static final int HINTS_AT_ONCE = 2;
 
+    /** Minimum age of a connection after which the client reconnects without a delay. */
+    private static final long GOOD_CONNECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private int failures;
     private int hints;
 
@@ -33,6 +37,15 @@ final class Backoff {
     /** Returns the delay before following a hint in milliseconds. */
     long afterHint() {
         return hints++ < HINTS_AT_ONCE ? 0 : afterFailure();
+    }
+
+    /** Forgets the earlier failures if a connection has lasted for some time. Returns whether it has. */
+    boolean resetIfLasted(long ageNanos) {
+        boolean hasLasted = ageNanos > GOOD_CONNECTION_NANOS;
+        if (hasLasted) {
+            reset();
+        }
+        return hasLasted;
     }
 
     int failures() {

@@ -34,6 +34,11 @@ public record ClusterRoutes(
                 .toList();
     }
 
+    /** Returns whether a node that reports this leader knows of a newer one. The name is empty if it reports none. */
+    boolean isReplacedBy(String reported) {
+        return !reported.isEmpty() && !reported.equals(leader);
+    }
+
     private Optional<String> leaderAddress() {
         return members.stream()
                 .filter(member -> member.getNode().equals(leader))

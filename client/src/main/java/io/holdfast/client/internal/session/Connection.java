@@ -67,6 +67,7 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
     private final LongSupplier nanoTime;
     private final long helloAt;
     private final AtomicLong requestBytes = new AtomicLong();
+    private final KeptFrames kept = new KeptFrames();
     private volatile long lastMessageAt;
     private volatile long received;
 
@@ -167,6 +168,25 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         lastMessageAt = nanoTime.getAsLong();
     }
 
+    /** Defers the events of all further frames until {@link #releaseFrames}. */
+    void keepFrames() {
+        kept.begin();
+    }
+
+    /** Returns whether a deferred frame is an answer, and the stream is still open. */
+    boolean hasKeptAnswer() {
+        return kept.hasAnswer() && !isOver();
+    }
+
+    /** Reports the deferred frames, on the thread of the transport. */
+    void releaseFrames() {
+        runOnTransport(() -> kept.release(frame -> {
+            if (!isOver()) {
+                report(frame);
+            }
+        }));
+    }
+
     /** Runs a task on the thread of the transport. */
     void runOnTransport(Runnable task) {
         channels.afterSending(task);
@@ -209,6 +229,12 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         if (!frame.hasNotice()) { // a leader that has lost its majority still sends notices
             lastMessageAt = nanoTime.getAsLong();
         }
+        if (!kept.keep(frame)) {
+            report(frame);
+        }
+    }
+
+    private void report(ServerFrame frame) {
         switch (frame.getFrameCase()) {
             case NOTICE -> noticeReceived(frame.getNotice());
             case RESULTS -> events.results(this, frame.getResults());

@@ -58,8 +58,7 @@ final class HelloLimits {
     }
 
     void notLeader(Connection from, NotLeader answer) {
-        String leader = answer.getLeader();
-        boolean isNew = !leader.isEmpty() && !leader.equals(keeper.routes().leader());
+        boolean isNew = keeper.routes().isReplacedBy(answer.getLeader());
         isLeaderGone |= isNew || isToLastLeader(from);
         hasWaited &= !isNew;
         reported = isNew ? answer.getLeaderAddress() : "";

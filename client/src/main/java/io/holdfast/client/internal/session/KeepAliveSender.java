@@ -100,6 +100,24 @@ final class KeepAliveSender {
         send();
     }
 
+    /** Continues after {@link #end}, with the same connection and timers. The next tick sends a keep-alive. */
+    void resume(Connection former) {
+        leader = former;
+        isDormant = true;
+    }
+
+    /** Sends a keep-alive over a connection that the client has left, so that a slow leader keeps the session. */
+    void tickSilent(Connection former, Lease lease, long now) {
+        if (isDue(now) && former.session().isSenderIdle() && former.isReady()) {
+            lastSent = now;
+            former.sendKeepAlive(lease.sending(now), false);
+        }
+    }
+
+    private boolean isDue(long now) {
+        return now - lastSent >= timers.interval() * 3 / 4;
+    }
+
     /** Stops the keep-alives after the connection of the session has ended. */
     void end(String why) {
         leader = null;
@@ -142,7 +160,7 @@ final class KeepAliveSender {
             stream = null;
             reopenLater(current);
         }
-        if (now - lastSent >= timers.interval() * 3 / 4 || isTestLate(now)) {
+        if (isDue(now) || isTestLate(now)) {
             send();
         }
     }

@@ -171,7 +171,13 @@ final class LeaderCandidates {
         // A balancer may have led to the leader by chance, after its own address had failed.
         prefersRelays = isOutside
                 && (prefersRelays || unreachable.containsKey(routes().toLeader().address()));
-        suspectUntil.remove(route);
+        endSearch();
+    }
+
+    /** Records that the client uses the route of the last {@code Welcome}. */
+    void endSearch() {
+        hint = null;
+        suspectUntil.remove(session);
         unreachable.clear();
         unprovenAfter = null;
         repeated = null;

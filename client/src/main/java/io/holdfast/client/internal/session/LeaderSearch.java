@@ -35,10 +35,8 @@ final class LeaderSearch {
     private final ConnectAttempts attempts;
     private final SuccessorCheck successor;
     private final HelloLimits limits;
+    private final FormerConnection former = new FormerConnection();
     private @Nullable Connection connection;
-    /** The last connection to a leader. Its end would begin the grace period, which a slow search could miss. */
-    private @Nullable Connection former;
-
     private @Nullable Future<?> attemptTimeout;
     private boolean welcomed;
     /** Time at which the last attempt began, or the next one is due. */
@@ -71,13 +69,17 @@ final class LeaderSearch {
         return welcomed ? connection : null;
     }
 
+    FormerConnection former() {
+        return former;
+    }
+
     ClusterRoutes routes() {
         return candidates.routes();
     }
 
     /** Begins an attempt at the next address, unless there is already a connection or an attempt. */
     void seek() {
-        if (keeper.isClosed() || connection != null) {
+        if (keeper.isClosed() || connection != null || returnToFormer()) {
             return;
         }
         attemptAt = now();
@@ -94,6 +96,30 @@ final class LeaderSearch {
         attempts.begin(attempt.address(), attempt.progress());
         awaitAnswer(attempt);
         connection = attempt;
+    }
+
+    /**
+     * Ends the search if the former connection has answered. This waits for the end of an attempt, because its {@code
+     * Hello} may be about to replace that connection.
+     */
+    private boolean returnToFormer() {
+        Connection answered = keeper.isClosing() ? null : former.takeIfAnswered();
+        if (answered == null) {
+            return false;
+        }
+        LOG.info("node answers again, returning to it address={}", answered.address());
+        connection = answered;
+        found();
+        candidates.endSearch();
+        keeper.monitor().returnedTo(answered);
+        return true;
+    }
+
+    private void found() {
+        welcomed = true;
+        stopAttemptTimeout();
+        attempts.reset();
+        limits.welcomed();
     }
 
     private void awaitAnswer(Connection attempt) {
@@ -169,11 +195,8 @@ final class LeaderSearch {
     void welcome(Welcome welcome) {
         Connection leader = connection;
         if (leader != null) {
-            welcomed = true;
-            closeFormer("Another connection was welcomed");
-            stopAttemptTimeout();
-            attempts.reset();
-            limits.welcomed();
+            former.close("Another connection was welcomed");
+            found();
             candidates.welcomed(leader.route(), welcome);
         }
     }
@@ -188,6 +211,9 @@ final class LeaderSearch {
             return;
         }
         candidates.learn(notLeader.getMembersList());
+        if (routes().isReplacedBy(notLeader.getLeader())) {
+            former.giveUp();
+        }
         limits.notLeader(from, notLeader);
         String seen = "the node " + ConnectAttempts.leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
@@ -238,20 +264,17 @@ final class LeaderSearch {
      * Handles the end of a connection. If it was established for some time, tries the same node again first. A node
      * that has failed refuses the connection immediately.
      */
-    void broken(Connection from, Status status, boolean lived) {
+    void broken(Connection from, Status status) {
         LOG.debug("{} broke", from);
         limits.broken(from);
         if (!welcomed) {
             attempts.end(
                     from.address(), channels.failure(status, from.progress().step()));
         }
-        if (former != null && former.route().address().equals(from.route().address())) {
-            closeFormer("The next connection may need its place"); // a node at a limit ends new connections
+        if (former.leadsTo(from.route().address())) {
+            former.close("The next connection may need its place"); // a node at a limit ends new connections
         }
-        if (lived) {
-            backoff.reset();
-        }
-        if (welcomed && lived) {
+        if (backoff.resetIfLasted(now() - from.helloAt()) && welcomed) {
             againFromHere("It broke");
         } else {
             boolean wasWelcomed = welcomed;
@@ -276,18 +299,16 @@ final class LeaderSearch {
     }
 
     /** Connects again to a leader that has ended the stream. Other nodes could use up the grace period. */
-    void returnToLeader(boolean lived) {
-        if (lived) {
-            backoff.reset();
-        }
+    void returnToLeader() {
         candidates.returnToLeader();
         leave("It ended the stream");
         seekLater();
     }
 
-    /** Leaves a node that does not answer, and tries another one immediately. */
-    void elsewhere(String why) {
-        leaveSuspect(why);
+    /** Leaves a leader that does not answer, and tries another node immediately. */
+    void leaveSilent() {
+        suspect();
+        leave("It does not answer", true);
         seekAfter(0);
     }
 
@@ -315,6 +336,11 @@ final class LeaderSearch {
     }
 
     private void leaveSuspect(String why) {
+        suspect();
+        leave(why);
+    }
+
+    private void suspect() {
         Connection left = connection;
         if (left != null) {
             left.progress().passOver();
@@ -323,7 +349,6 @@ final class LeaderSearch {
                 candidates.notReached(left.route(), now());
             }
         }
-        leave(why);
     }
 
     private static boolean isOpen(Connection connection) {
@@ -332,33 +357,29 @@ final class LeaderSearch {
 
     /** Stops using the connection, if there is one. Requests wait for the next one. */
     void leave(String why) {
+        leave(why, false);
+    }
+
+    private void leave(String why, boolean isSilent) {
         Connection left = connection;
-        if (welcomed) {
-            former = left;
-            candidates.disconnected(now());
-        } else if (left != null && isOpen(left)) {
-            candidates.reached(left.route());
-        }
+        boolean wasLeader = welcomed;
         connection = null;
         welcomed = false;
         stopAttemptTimeout();
         successor.end();
-        if (left != null) {
-            keeper.stopKeepAlives(why);
-            left.session().detach();
-            if (left == former) {
-                left.mute();
-            } else {
-                left.abandon(why);
-            }
+        if (left == null) {
+            return;
         }
-    }
-
-    /** Closes the last connection to a leader, because the session has another one, or has ended. */
-    void closeFormer(String why) {
-        Connection left = former;
-        former = null;
-        if (left != null) {
+        keeper.stopKeepAlives(why);
+        left.session().detach();
+        if (wasLeader) {
+            former.keep(left, isSilent);
+            candidates.disconnected(now());
+            var _ = backoff.resetIfLasted(now() - left.helloAt());
+        } else {
+            if (isOpen(left)) {
+                candidates.reached(left.route());
+            }
             left.abandon(why);
         }
     }

@@ -89,7 +89,7 @@ final class Sender {
         this.received = received;
     }
 
-    /** Uses another connection from now on. Sends the requests without an outcome again first. */
+    /** Uses a connection from now on. Unless it is the last one, sends the requests without an outcome again first. */
     void attach(Connection connection) {
         fault = null;
         attached = connection;
@@ -229,15 +229,13 @@ final class Sender {
             outbox.drainWhile(overdue::includes, pending -> pending.complete(overdue.failed(pending)));
         }
         Connection connection = attached;
-        if (connection != active) {
+        if (connection != null && connection != active) {
             active = connection;
             carried = null;
             again.clear();
             received.reconnected();
             inFlight.drainCursorQueries(pending -> pending.complete(new Completion.Failed(CursorLostException::new)));
-            if (connection != null) {
-                again.addAll(inFlight.inOrder());
-            }
+            again.addAll(inFlight.inOrder());
         }
         if (connection != null && fault == null) {
             // After a failure, the sequence may have a gap. So the sender waits for the next connection.

@@ -162,6 +162,11 @@ public final class Session {
         sender.detach();
     }
 
+    /** Returns whether no thread sends. After {@link #detach}, none uses the last connection again then. */
+    boolean isSenderIdle() {
+        return sender.isIdle();
+    }
+
     /** Ends the session after the requests that were sent so far. */
     void close() {
         sender.close();

@@ -32,9 +32,6 @@ import org.slf4j.LoggerFactory;
 public final class SessionKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
 
-    /** Minimum age of a connection after which the client reconnects without a delay. */
-    private static final long GOOD_CONNECTION_NANOS = Duration.ofSeconds(1).toNanos();
-
     private static final long CLOSE_MILLIS = 1_500;
     private static final long FIRST_WARNING_NANOS = Duration.ofSeconds(20).toNanos();
 
@@ -225,7 +222,7 @@ public final class SessionKeeper implements AutoCloseable {
     /** Ends the session in this client, and the session thread. */
     private void end() {
         search.leave("The client is closed");
-        search.closeFormer("The client is closed");
+        search.former().close("The client is closed");
         session.end(SessionKeeper::closedException);
         successor.end(SessionKeeper::closedException);
         ended.complete(null);
@@ -328,12 +325,12 @@ public final class SessionKeeper implements AutoCloseable {
                     "The session was refused. Nothing was sent. At each address: " + attempts.text() + "."));
         }
         if (refused.getRetry() && search.welcomed() != null) {
-            search.returnToLeader(now() - from.helloAt() > GOOD_CONNECTION_NANOS);
+            search.returnToLeader();
             return;
         }
         search.leave("It refused the stream");
         if (refused.getDetail().contains("limits.connections")) {
-            search.closeFormer("The next connection needs its place");
+            search.former().close("The next connection needs its place");
         }
         search.seekLater();
     }
@@ -343,7 +340,7 @@ public final class SessionKeeper implements AutoCloseable {
         if (search.welcomed() != null) {
             from.session().cuts().cut(from.address(), status);
         }
-        search.broken(from, status, now() - from.helloAt() > GOOD_CONNECTION_NANOS);
+        search.broken(from, status);
     }
 
     SessionMonitor monitor() {
@@ -389,6 +386,6 @@ public final class SessionKeeper implements AutoCloseable {
         LOG.warn("session lost session={} reason={}", lost.id(), why);
         notifier.report(SessionState.LOST);
         search.againFromHere("Its session is lost");
-        search.closeFormer("Its session is lost");
+        search.former().close("Its session is lost");
     }
 }

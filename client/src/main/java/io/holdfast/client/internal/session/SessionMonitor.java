@@ -58,6 +58,14 @@ final class SessionMonitor {
         resumedAt = now();
     }
 
+    /** Continues the session on its former connection, which has answered. */
+    void returnedTo(Connection former) {
+        resumed();
+        keepAlives.resume(former);
+        former.session().attach(former);
+        former.releaseFrames();
+    }
+
     /** Handles the answer to a keep-alive after the session has, on the thread of the transport. */
     void answered(KeepAliveAnswer answer) {
         long left = answer.getRestMillis() > 0 ? restNanos() : 0;
@@ -185,8 +193,11 @@ final class SessionMonitor {
         }
         notifier.report(state);
         Connection connection = search.welcomed();
+        Connection silent = search.former().silent();
         if (connection != null) {
             check(connection, session, now);
+        } else if (silent != null) {
+            keepAlives.tickSilent(silent, lease, now);
         }
     }
 
@@ -198,7 +209,7 @@ final class SessionMonitor {
             search.againFromHere("Sending over it failed");
         } else if (silenceNanos(connection, now) > keepAlives.timers().silence()) {
             LOG.info("node does not answer, trying another one address={}", connection.address());
-            search.elsewhere("It does not answer");
+            search.leaveSilent();
         } else if (keepAlives.isDropped(connection, now, resumedAt)
                 && silenceNanos(connection, now) < keepAlives.timers().suspicious()) {
             LOG.info("connection receives nothing, reconnecting address={}", connection.address());

@@ -37,6 +37,11 @@ public abstract class NodeStream<Q, R> implements ClientResponseObserver<Q, R> {
         return stream != null && !over.get() && stream.isReady();
     }
 
+    /** Returns whether the stream has ended, or is muted. */
+    protected final boolean isOver() {
+        return over.get();
+    }
+
     /** Sends a message, unless the stream has ended. The message may be lost if the stream ends meanwhile. */
     protected final void sendMessage(Q message) {
         ClientCallStreamObserver<Q> stream = out;
