@@ -94,6 +94,12 @@ class Heartbeat:
             keep_alive = pb.KeepAlive(nonce=nonce, idle=nonce >= self._idle_from)
             self._main.send(pb.ClientFrame(keep_alive=keep_alive).SerializeToString())
 
+    def probe(self) -> None:
+        """Sends a keep-alive over the session's connection alone, after the client has left it."""
+        if (sent_at := time.monotonic()) >= self.due and self._main.queued == self._main.written:
+            self._sent_at = sent_at
+            self._main.send(pb.ClientFrame(keep_alive=pb.KeepAlive(nonce=int(sent_at * 1e6))).SerializeToString())
+
     def serve(self, now: float) -> None:
         """Reads and writes the second connection."""
         if stream := self.stream:

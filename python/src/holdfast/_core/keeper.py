@@ -14,6 +14,7 @@ from holdfast import errors
 from holdfast._core import logs, pb, polls, threads
 from holdfast._core.call import Failure, log
 from holdfast._core.finalizers import Shield
+from holdfast._core.former import Former
 from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.ledger import Ledger
 from holdfast._core.loan import LOAN_SECONDS, Loan
@@ -59,7 +60,7 @@ class Keeper:
         self._bell: Bell | None = None
         self._stream: Stream | None = None
         self._heartbeat: Heartbeat | None = None  # set while the stream is welcomed
-        self._silent: Stream | None = None  # stays open during the search, because its end starts the grace period
+        self._former = Former()
         self._lost: dict[str, object] = {}
         self._reported = SessionState.LOST
         self._sent_close = self._finished = self._observed = self._was_idle = False
@@ -112,7 +113,7 @@ class Keeper:
                 self._lose(f"the client failed with {error!r}")
                 threads.sleep(_TICK_SECONDS)
         self._leave("the client is closed")
-        self._keep_open(None)
+        self._former.close()
         self._ledger.end(CLOSED)
         self.successor.end(CLOSED)
         self._bell = None
@@ -175,8 +176,7 @@ class Keeper:
                 self._ledger.cuts.reason = f"{stream.route}: {stream.failure}"
             elif not stream.wire.is_connected:
                 self.search.refused(stream.route)
-            if self._silent and self._silent.route == stream.route:  # a node at a limit ends new connections
-                self._keep_open(None)
+            self._former.close_if_beside(stream)
             self._leave(stream.failure)
 
     def _is_in_use(self) -> bool:
@@ -246,6 +246,12 @@ class Keeper:
             self._ledger.reject(self._unavailable(), now - self._settings.connect_timeout)
         if self._stream:
             self._check(self._stream, now)
+        self._former.serve()
+        # An attempt must end first, because its Hello may be about to replace the former connection.
+        if not self._stream and not self.close_by and (answered := self._former.take_if_answered()):
+            self._stream, self._heartbeat, frames = answered
+            self.search.end(now)
+            self._read(self._stream, frames)
         needed = self.session.id or self._lost or self._ledger.unsent or self.session.inbox
         needed = needed or (bool(self.renewals) and not self.close_by)
         if self.close_by and (not needed or time.monotonic() > self.close_by):
@@ -261,7 +267,7 @@ class Keeper:
                 self._leave("no answer")
         elif self._heartbeat.is_silent(now):
             self.search.suspect(stream.route, now)
-            self._leave("the leader does not answer", keep_open=True)
+            self._leave("the leader does not answer", keep_open=True, may_return=True)
         elif self._heartbeat.is_dropped(now):
             self._leave("the connection receives nothing", keep_open=True)
         elif not self._sent_close:
@@ -338,7 +344,7 @@ class Keeper:
     def _welcomed(self, stream: Stream, welcome: pb.Welcome) -> None:
         self.search.welcomed(stream.route, welcome, self._now)  # first: a watch that sees the new node needs its route
         self.welcome, self.cluster, self._lost = welcome, self.cluster or welcome.cluster, {}
-        self._keep_open(None)
+        self._former.close()
         self.session.welcomed(welcome, self._hello_at)
         log.debug("session connected session=%d address=%s", self.session.id, stream.route)
         self._heartbeat = Heartbeat(self._settings, self.session, stream, welcome, self._now)
@@ -349,6 +355,8 @@ class Keeper:
 
     def _redirected(self, route: Route, answer: pb.NotLeader) -> None:
         if not self.cluster or answer.cluster in ("", self.cluster):
+            if self.session.id and answer.leader not in ("", self.welcome.node):
+                self._former.give_up()
             self.search.redirected(route, answer)
             self._leave(f"the node does not lead, and names {answer.leader_address or 'no node'} as the leader")
             return
@@ -367,7 +375,7 @@ class Keeper:
         was_hello = not self._heartbeat
         self._leave(f"the node refused the session: {refused.detail}")
         if "limits.connections" in refused.detail:  # the node counts the silent connection too
-            self._keep_open(None)
+            self._former.close()
         if self.session.id:
             if was_hello and not refused.retry:
                 self._lose(f"the cluster refused to resume it: {refused.detail.rstrip('.')}")
@@ -375,7 +383,7 @@ class Keeper:
             text = f"The cluster refused the credentials: {refused.detail} Nothing was sent."
             self._ledger.reject(partial(errors.AuthenticationError, text))
 
-    def _leave(self, why: str, keep_open: bool = False) -> None:
+    def _leave(self, why: str, keep_open: bool = False, may_return: bool = False) -> None:
         if self._heartbeat:
             self._was_idle = self._heartbeat.is_idle
             self.search.round_trip = min(self.search.round_trip, self._heartbeat.round_trip)
@@ -386,19 +394,15 @@ class Keeper:
                 log.debug("connection left address=%s reason=%s", stream.route, why)
             self.search.results[stream.route] = why
             if keep_open:
-                self._keep_open(stream)
+                self._former.keep(stream, self._heartbeat if may_return else None)
             else:
                 stream.close()
         self._stream, self._heartbeat, self.loan, self._sent_close = None, None, None, False
         self._ledger.deliver()
 
-    def _keep_open(self, stream: Stream | None) -> None:
-        if self._silent:
-            self._silent.close()
-        self._silent = stream
-
     def _lose(self, why: str) -> None:
         self._leave(why)
+        self._former.close()
         if self.close_by:
             self._finished = True
             return

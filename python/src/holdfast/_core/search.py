@@ -185,14 +185,18 @@ class Search:
         has_failed = Route(self._leader_address) in self.results
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self._needs_relay = bool(route.relay) and (self._needs_relay or self._is_outside or has_failed or not is_return)
-        self.leader, self._relays, self._repeat = route, welcome.relays, None
-        self._trusted, self._reported = route, ""
-        self._plan, self._tried, self._skipped = self.routes(), set(), set()
+        self.leader, self._relays = route, welcome.relays
         is_direct = route == Route(self._leader_address)
-        self._fallback = None if is_direct else route
         # With equal logs, the smallest peer id is elected.
         followers = sorted((node + "~", address) for node, address in self.members.items() if node != welcome.node)
         self._followers = [Route(address) for _, address in followers if is_direct]
+        self.end(now)
+
+    def end(self, now: float) -> None:
+        """Prepares the next search, because the client uses the route of the last Welcome."""
+        self._trusted, self._reported, self._repeat = self.leader, "", None
+        self._fallback = None if self.leader == Route(self._leader_address) else self.leader
+        self._plan, self._tried, self._skipped = self.routes(), set(), set()
         self._plan[1:1] = self._followers[:1]
         self._is_leader_gone = self._has_waited = False
         self._silent = None
