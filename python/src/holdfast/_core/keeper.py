@@ -269,7 +269,7 @@ class Keeper:
             self.search.suspect(stream.route, now)
             self._leave("the leader does not answer", keep_open=True, may_return=True)
         elif self._heartbeat.is_dropped(now):
-            self._leave("the connection receives nothing", keep_open=True)
+            self._leave("the connection receives nothing", keep_open=True, may_return=True)
         elif not self._sent_close:
             self._heartbeat.tick(now, not self._ledger.is_idle())
             if self._real - self._renewed_at > _RENEW_SECONDS:
