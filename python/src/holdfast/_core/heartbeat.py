@@ -56,7 +56,9 @@ class Heartbeat:
         return now - self.answered_at > min(1.2, self._session.grace * 0.6) + 2 * self._confirm
 
     def is_dropped(self, now: float) -> bool:
-        return bool(self._welcome.sends_notices) and now - self.bytes_at > self._session.grace * 0.75 + self._confirm
+        """Returns whether only the session's connection has failed. A silent leader answers on neither."""
+        is_late = now - self.bytes_at > self._session.grace * 0.75 + self._confirm
+        return is_late and self._welcome.sends_notices and now - self.answered_at < 1.4 * self._interval + self._confirm
 
     @property
     def due(self) -> float:

@@ -13,8 +13,8 @@ from holdfast._core.wire import Route
 _SUSPECT_SECONDS = 1.0
 _DETOUR_SECONDS = 0.2
 """Limit for an address that never answered, while the grace period may run. Two slow attempts leave 0.5 s of it."""
-_DETOURS_PER_STEP = 8
-"""Timeouts of such addresses behind a balancer after which their limit grows."""
+_TIMEOUTS_PER_STEP = 8
+"""Timeouts after which a limit grows, if they are no sign of a slow cluster."""
 
 
 class Search:
@@ -51,6 +51,10 @@ class Search:
         """Route of the last Welcome or relay to a new leader, until it is silent or was repeated after a timeout."""
         self._fallback: Route | None = None
         """Indirect route of the last Welcome, until it has had one more attempt after a silent address."""
+        self._past_silence: Route | None = None
+        """Best route through a balancer whose leader is silent. Any attempt may meet that node, so it is repeated."""
+        self._timed_out: Route | None = None
+        """Route of the last attempt, if that has timed out."""
         self._leader_address = self._reported = ""
         """Addresses of the leader: from the last Welcome, and from the last redirect since."""
         self._random = random.SystemRandom()  # leaves the program's generator alone
@@ -89,6 +93,9 @@ class Search:
         if now < self.due:
             return None
         repeat, self._repeat = self._repeat, None
+        timed_out, self._timed_out = self._timed_out, None
+        if self._past_silence and timed_out not in (None, self._past_silence):  # the others get every second turn
+            return self._past_silence
         if repeat and repeat[1] == self.timeouts:  # a balancer may have chosen a dead node, and now chooses another
             return repeat[0]
         if repeat and repeat[0] == self._trusted:  # a search of unreachable members would outlast the grace period
@@ -101,7 +108,7 @@ class Search:
                 if self.members and route.entry not in self.members.values():
                     self._repeat = (route, self.timeouts)
                 return route
-        self._plan = [each for each in self.routes() if not each.relay or self._reported in ("", each.address)]
+        self._plan = [each for each in self.routes() if not each.relay or self._may_lead(each.address)]
         # Rounds of equal length could match a round robin, so that a route always meets the same failed node.
         relays = sorted(each for each in self._tried - self._skipped if each.relay)
         self._skipped = {each for each in relays if self._random.getrandbits(1)}
@@ -109,6 +116,9 @@ class Search:
         self._pause = min(0.5, 2 * self._pause + 0.02)
         self.due = now + self._pause * self._random.uniform(0.5, 1)
         return None
+
+    def _may_lead(self, address: str) -> bool:
+        return not self._past_silence and self._reported in ("", address)
 
     def times_out(self, route: Route, seconds: float, resumes: bool, ttl: float, left: float | None = None) -> bool:
         """Returns whether to give up Hello, and counts that. `ttl` is 0 unless a session that stays open is connected.
@@ -124,17 +134,21 @@ class Search:
             self._tried, self._fallback = set(), None
             return True
         distant = min(1, 3 * self.round_trip) if self.round_trip < math.inf else 0  # the first bytes need two
-        if is_detour and self.timeouts and self.balancer():  # its silence is no sign of a slow cluster
-            is_over = seconds > max(distant, min(3, 0.5 * (1 + self._detours // _DETOURS_PER_STEP)))
+        may_be_outside = self.balancer() or self._reached.isdisjoint(self.members.values())
+        if is_detour and self.timeouts and may_be_outside:  # its silence is no sign of a slow cluster
+            is_over = seconds > max(distant, min(3, 0.5 * (1 + self._detours // _TIMEOUTS_PER_STEP)))
             self._detours += is_over
+            self._timed_out = route if is_over else None
             return is_over
         has_reached_follower = ttl > 0 and route in self._followers
         may_wait = self._is_leader_gone and not self._has_waited and (left is None or self._seems_overloaded(route))
         most = ttl / 3 if left is None else min(ttl / 3, 3, left)
         longer = most if has_reached_follower and may_wait else 0
-        if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + self.timeouts))):
+        steps = self.timeouts // _TIMEOUTS_PER_STEP if self._past_silence else self.timeouts
+        if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + steps))):
             return False
         self.timeouts += 1
+        self._timed_out = route
         self._has_waited |= longer > 0
         if has_reached_follower and not self._silent:
             self._silent = route
@@ -174,6 +188,7 @@ class Search:
                 routes.insert(0 if prefers_relay else 1, Route(address, source.entry))
                 if address != self._leader_address:  # a balancer may pass the attempt to the frozen former leader
                     self._trusted = Route(address, source.entry)
+                    self._past_silence = self._past_silence and self._trusted
             self._plan[:0] = routes
 
     def welcomed(self, route: Route, welcome: pb.Welcome, now: float) -> None:
@@ -199,7 +214,7 @@ class Search:
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
         self._plan[1:1] = self._followers[:1]
         self._is_leader_gone = self._has_waited = False
-        self._silent = None
+        self._silent = self._past_silence = None
         self.results, self.strangers = {}, set()
         self._pause = self.timeouts = self._detours = 0
         self.due = now + 0.1  # a node that ends each stream at once must not cause a busy loop
@@ -207,6 +222,9 @@ class Search:
     def suspect(self, route: Route, now: float) -> None:
         """Avoids a leader that does not answer, while the others may still name it."""
         self._trusted = self._fallback = None
+        if balancer := self.balancer():
+            self._past_silence = Route(balancer)
+            self._plan = [each for each in self._plan if not each.relay]  # until a node reports that leader
         if len(self.members) > 1 and route.address in self.members.values():
             self._suspect = (route.address, now + _SUSPECT_SECONDS)
 
