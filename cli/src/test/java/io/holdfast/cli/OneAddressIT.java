@@ -14,6 +14,7 @@ import io.holdfast.server.node.LocalNodes;
 import io.holdfast.server.node.NodeStartException;
 import io.holdfast.server.node.Polling;
 import io.holdfast.server.remote.ClusterConnection;
+import io.holdfast.server.remote.MemberView;
 import io.holdfast.server.remote.TrialAccess;
 import io.holdfast.server.tls.TrialCertificates;
 import java.io.IOException;
@@ -247,6 +248,13 @@ class OneAddressIT {
             assertThat(run("status")).startsWith("0 ").doesNotContain("UNREACHABLE");
         } finally {
             balancer.relayNanos = 0;
+        }
+    }
+
+    @Test
+    void commandWithTheConfiguration_needsNoAdvertisedAddress() {
+        try (ClusterConnection cluster = ClusterConnection.to(config, TrialAccess.login(certificates, "root"))) {
+            await(() -> cluster.views().stream().filter(MemberView::ready).count() == NAMES.size());
         }
     }
 

@@ -68,9 +68,12 @@ public final class ClusterConnection implements AutoCloseable {
         return to(config, AdminLogin.of(config));
     }
 
-    /** Creates connections to the advertised addresses. */
+    /** Creates connections to the advertised addresses. If none answers, those on which the nodes listen are tried. */
     public static ClusterConnection to(ClusterConfig config, AdminLogin login) {
-        return to(config, member -> member.advertised().client(), login);
+        ClusterConnection connection = to(config, member -> member.advertised().client(), login);
+        connection.members.forEach(route ->
+                route.listensOn(config.requireMember(route.connection().name()).client()));
+        return connection;
     }
 
     /** Creates connections to the addresses that the function selects. */
@@ -276,7 +279,8 @@ public final class ClusterConnection implements AutoCloseable {
     public static String problems(List<MemberView> views) {
         return views.stream()
                 .map(view -> view.name() + " " + (view.ready() ? "is ready" : view.notReady()))
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining("; "))
+                .replace("?; ", "? ");
     }
 
     private static long term(MemberView view) {

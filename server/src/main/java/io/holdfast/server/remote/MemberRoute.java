@@ -30,6 +30,7 @@ final class MemberRoute implements AutoCloseable {
     private final Optional<TlsContext> tls;
     private volatile Way way;
     private Optional<Endpoint> advertised;
+    private Optional<Endpoint> ownPort = Optional.empty();
     private boolean needsPin;
     /** The connection before this one. It stays open, because a caller may still use it. */
     private Optional<MemberConnection> former = Optional.empty();
@@ -70,6 +71,17 @@ final class MemberRoute implements AutoCloseable {
     /** Returns whether the node advertises this address. */
     synchronized boolean advertises(Endpoint address) {
         return advertised.equals(Optional.of(address));
+    }
+
+    /** Records the address on which the node listens. Its own machine may not reach the advertised one. */
+    synchronized void listensOn(Endpoint address) {
+        Endpoint port = address.isWildcard() ? new Endpoint("127.0.0.1", address.port()) : address;
+        ownPort = Optional.of(port).filter(other -> !advertises(other));
+    }
+
+    /** Returns another address at which the node may relay connections to itself. */
+    synchronized Optional<Endpoint> ownPort() {
+        return ownPort;
     }
 
     /** Records the address that the node advertises, unless one is known. */

@@ -225,7 +225,8 @@ final class StatusPoll {
             if (!route.isIdentified() || (way.isRelayed() && detours.size() % 2 == 1)) {
                 return Optional.of(route.again());
             }
-            return (pins && detours.isEmpty() ? Optional.of(way.entry()) : relay).map(route::through);
+            return (pins && detours.isEmpty() ? Optional.of(way.entry()) : relay.or(route::ownPort))
+                    .map(route::through);
         }
 
         /** Ends the search for another connection. */
