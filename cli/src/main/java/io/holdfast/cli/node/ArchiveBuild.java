@@ -27,8 +27,7 @@ final class ArchiveBuild {
     private final Duration load;
     private final List<Process> processes = new ArrayList<>();
 
-    /** True if the build has failed without an interrupt. A later start would only fail again. */
-    private volatile boolean isBroken;
+    private boolean isCleanedUp;
 
     /** True once a signal ends this process. The clean-up then kills the training, which is no failure. */
     private volatile boolean isExiting;
@@ -49,8 +48,9 @@ final class ArchiveBuild {
                 new Part(archive.ofCommands(), "io.holdfast.cli.CommandTraining", false));
         Path library = archive.libraries().resolve(Environment.getJniLibraryFileName("rocksdb"));
         List<Path> files = List.of(library, archive.ofCommands(), archive.file());
-        Path folder = Files.createTempDirectory("holdfast-training-");
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUpQuietly(folder, files), "training-clean-up"));
+        TrainingFolder temporary = TrainingFolder.create(archive, files);
+        Path folder = temporary.path();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUpQuietly(temporary), "training-clean-up"));
         try {
             for (Part part : parts) {
                 start(recording(part, folder), part.main(), folder.toString(), String.valueOf(load.toMillis()));
@@ -58,54 +58,49 @@ final class ArchiveBuild {
             await(PATIENCE.plus(load));
 
             for (Part part : parts) {
-                start(converting(part, folder));
+                start(converting(part, temporary));
             }
             await(PATIENCE);
-            unpack(library);
+            unpack(library, temporary.next(library));
             for (Path file : files) {
-                FileTrees.syncEntry(next(file)); // the JVM does not check the content of an archive
-                Files.move(next(file), file, StandardCopyOption.ATOMIC_MOVE);
+                FileTrees.syncEntry(temporary.next(file)); // the JVM does not check the content of an archive
+                Files.move(temporary.next(file), file, StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (IOException e) {
-            isBroken = true;
+            if (isExiting) {
+                throw new InterruptedException();
+            }
             throw e;
         } finally {
-            cleanUp(folder, files);
+            cleanUp(temporary);
         }
     }
 
-    /** Forgets an interrupted attempt, ends the processes, and deletes all temporary files. It may run twice. */
-    private synchronized void cleanUp(Path folder, List<Path> files) throws IOException {
-        if (!isBroken) { // first, because the end of the processes looks like a failure
-            archive.forgetAttempt();
-        }
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
-        FileTrees.delete(folder);
-        for (Path file : files) {
-            Files.deleteIfExists(next(file));
+    /** Ends the processes, and deletes all temporary files. A later call must not touch those of the next build. */
+    private synchronized void cleanUp(TrainingFolder temporary) throws IOException {
+        if (!isCleanedUp) {
+            isCleanedUp = true;
+            processes.forEach(process -> process.destroyForcibly().onExit().join());
+            temporary.delete();
         }
     }
 
-    private void cleanUpQuietly(Path folder, List<Path> files) {
+    private void cleanUpQuietly(TrainingFolder temporary) {
         isExiting = true;
         try {
-            cleanUp(folder, files);
+            cleanUp(temporary);
         } catch (IOException e) {
             // The process ends, and its caller has interrupted it. The files are temporary.
         }
     }
 
-    private static Path next(Path file) {
-        return Path.of(file + "." + ProcessHandle.current().pid());
-    }
-
-    private void unpack(Path library) throws IOException {
+    private void unpack(Path library, Path target) throws IOException {
         Files.createDirectories(archive.libraries());
         try (InputStream packed = Environment.class.getResourceAsStream("/" + library.getFileName())) {
             if (packed == null) {
                 throw new IOException("the jar of RocksDB has no " + library.getFileName());
             }
-            Files.copy(packed, next(library), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(packed, target, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
@@ -125,11 +120,11 @@ final class ArchiveBuild {
         return options;
     }
 
-    private static List<String> converting(Part part, Path folder) {
+    private static List<String> converting(Part part, TrainingFolder temporary) {
         return List.of(
                 "-XX:AOTMode=create",
-                "-XX:AOTConfiguration=" + folder.resolve(part.main()),
-                "-XX:AOTCache=" + next(part.file()),
+                "-XX:AOTConfiguration=" + temporary.path().resolve(part.main()),
+                "-XX:AOTCache=" + temporary.next(part.file()),
                 // Machine code in the cache would crash the JVM on a processor with fewer instructions.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-AOTAdapterCaching",

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * AOT caches of a node and of the commands, with which both start faster. They have linked classes and the profiles of
@@ -43,6 +44,11 @@ record ClassArchive(Path file, List<String> jars) {
                 .map(jar -> new ClassArchive(jar.toAbsolutePath().resolveSibling("node.aot"), jars));
     }
 
+    /** Returns the usual time of {@link #create} on two cores. */
+    static long secondsOfBuild(Duration training) {
+        return training.toSeconds() + 30;
+    }
+
     Path ofCommands() {
         return file.resolveSibling("commands.aot");
     }
@@ -75,13 +81,6 @@ record ClassArchive(Path file, List<String> jars) {
         }
     }
 
-    /** Lets the next start repeat an interrupted attempt, unless an earlier one has left its archives. */
-    void forgetAttempt() throws IOException {
-        if (!Files.exists(file)) {
-            Files.deleteIfExists(keyFile());
-        }
-    }
-
     private Path keyFile() {
         return Path.of(file + ".key");
     }
@@ -96,17 +95,39 @@ record ClassArchive(Path file, List<String> jars) {
         return key.toString();
     }
 
-    /** Replaces the archives; see {@link ArchiveBuild}. Processes that run keep the earlier files. */
+    /** Returns whether this process may replace the archives. */
+    boolean isWritable() {
+        return Files.isWritable(file.resolveSibling("."));
+    }
+
+    /**
+     * Waits for the lock that {@link #create} needs.
+     *
+     * @param whenTaken is run once if another process holds it
+     * @return null if that process has not released it in time
+     */
+    @Nullable
+    StartLock lock(Duration patience, Runnable whenTaken) {
+        return StartLock.acquire(Path.of(file + ".lock"), System.nanoTime() + patience.toNanos(), whenTaken);
+    }
+
+    /**
+     * Replaces the archives; see {@link ArchiveBuild}. Processes that run keep the earlier files. Only a success or a
+     * failure counts as an attempt, so the next start repeats one that was interrupted or killed.
+     */
     void create(Duration training) throws IOException, InterruptedException {
         String key = key();
         if (!isAttempted()) {
+            Files.deleteIfExists(keyFile());
             Files.deleteIfExists(file);
             Files.deleteIfExists(ofCommands());
-            Files.writeString(keyFile(), key); // first, so that a failure does not delay every later start
         }
-        new ArchiveBuild(this, training).run();
-        if (!Files.exists(keyFile())) { // the attempt of another process was interrupted meanwhile
-            Files.writeString(keyFile(), key);
+        try {
+            new ArchiveBuild(this, training).run();
+        } catch (IOException e) {
+            Files.writeString(keyFile(), key); // or each later start would wait for the same failure
+            throw e;
         }
+        Files.writeString(keyFile(), key);
     }
 }

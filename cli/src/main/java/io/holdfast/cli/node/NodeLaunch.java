@@ -3,6 +3,7 @@ package io.holdfast.cli.node;
 
 import io.holdfast.protocol.text.TextInput;
 import io.holdfast.server.config.MemberConfig;
+import io.holdfast.server.remote.CommandFailedException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -108,15 +108,17 @@ public final class NodeLaunch {
     }
 
     private static void prepare(Consumer<String> report, Duration training) {
-        Optional<ClassArchive> archive = ClassArchive.of(classPath());
-        try {
-            if (archive.isPresent()
-                    && Files.isWritable(archive.get().file().resolveSibling("."))
-                    && !archive.get().isAttempted()) {
-                report.accept("archiving classes, so that nodes and commands start faster; this is needed once");
-                archive.get().create(training);
+        ClassArchive archive = ClassArchive.of(classPath()).orElse(null);
+        if (archive == null || !archive.isWritable() || archive.isAttempted()) {
+            return;
+        }
+        try (StartLock lock = archive.lock(Duration.ZERO, () -> {})) {
+            if (lock != null && !archive.isAttempted()) {
+                report.accept("archiving classes once, so that nodes and commands start faster; this takes about "
+                        + ClassArchive.secondsOfBuild(training) + " s");
+                archive.create(training);
             }
-        } catch (IOException e) {
+        } catch (IOException | CommandFailedException e) {
             // Nodes also run without an archive. `holdfast prepare` reports the cause.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

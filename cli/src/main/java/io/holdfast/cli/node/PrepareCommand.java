@@ -21,6 +21,9 @@ public final class PrepareCommand extends Subcommand {
     /** Upper bound. It must stay below the patience of {@code NodeTraining}, which waits for the whole load. */
     private static final Duration LONGEST_TRAINING = Duration.ofMinutes(5);
 
+    /** Upper bound on the time of another build: the longest training, and the patience for each of its steps. */
+    private static final Duration OTHER_BUILD = LONGEST_TRAINING.plusMinutes(5);
+
     @Option(
             names = "--training",
             paramLabel = "DURATION",
@@ -34,8 +37,17 @@ public final class PrepareCommand extends Subcommand {
         }
         ClassArchive archive = ClassArchive.of(NodeLaunch.classPath())
                 .orElseThrow(() -> new CommandFailedException("the classes are not in jars; use bin/holdfast"));
-        warn("training on a temporary cluster; this takes about " + (training.toSeconds() + 30) + " s");
-        try {
+        if (!archive.isWritable()) {
+            throw new CommandFailedException(
+                    "you may not write to " + archive.file().getParent()
+                            + "; run the command as the owner of that folder. Nodes also run without archives");
+        }
+        try (StartLock lock = archive.lock(OTHER_BUILD, () -> warn("waiting for the training of another process"))) {
+            if (lock == null) {
+                throw new CommandFailedException("another training has not ended in " + OTHER_BUILD.toMinutes()
+                        + " minutes; end its process, and run the command again");
+            }
+            warn("training on a temporary cluster; this takes about " + ClassArchive.secondsOfBuild(training) + " s");
             archive.create(training);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lock that a program holds while it starts a node. Without it, two {@code up} at the same time would both start the
- * node: the second process fails, and removes the process id of the first.
+ * node: the second process fails, and removes the process id of the first. The build of a {@link ClassArchive} has such
+ * a lock too.
  *
  * <p>The operating system releases the lock when the process ends. The file is not deleted, because another process
  * could then lock a new file of the same name at the same time.
@@ -75,8 +76,8 @@ final class StartLock implements AutoCloseable {
 
     private static CommandFailedException unusable(Path file, IOException cause) {
         return new CommandFailedException(
-                "the file " + file + ", by which only one `holdfast up` at a time starts a node, cannot be locked ("
-                        + cause + "); make its folder writable",
+                "the file " + file + ", which keeps a second command from doing the same work, cannot be locked ("
+                        + cause + "); make it and its folder writable",
                 cause);
     }
 

@@ -57,6 +57,19 @@ class ClassArchiveTest {
         assertThat(archive.options("")).contains("-XX:AOTCache=" + archive.file());
     }
 
+    @Test
+    void filesOfAKilledTraining_areDeletedByTheNextOne() throws IOException {
+        ClassArchive archive = emptyJarArchive();
+        TrainingFolder killed = TrainingFolder.create(archive, List.of(archive.file()));
+        Files.createFile(killed.path().resolve("recording"));
+        Path unfinished = Files.createFile(killed.next(archive.file()));
+
+        interrupt(archive);
+
+        assertThat(killed.path()).doesNotExist();
+        assertThat(unfinished).doesNotExist();
+    }
+
     private ClassArchive emptyJarArchive() throws IOException {
         Path jar = Files.createFile(folder.resolve("holdfast-cli-1.jar"));
         return ClassArchive.of(List.of(jar.toString())).orElseThrow();
