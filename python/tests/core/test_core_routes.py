@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 import math
+import random
 
 import pytest
 
@@ -58,3 +59,47 @@ def test_limit_for_unreachable_members_grows_slowly():
     search.suspect(BALANCER, 0)
     assert [search.times_out(DIRECT[1], 0.51, True, 0) for _ in range(10)] == [True] * 9 + [False]
     assert search.times_out(BALANCER, 1.01, True, 0)
+
+
+def seconds_until_timeout(search, route, resumes=True):
+    return next(step / 20 for step in range(100) if search.times_out(route, step / 20, resumes, 0))
+
+
+def seconds_past_a_frozen_leader(session, members_drop_packets, seed):
+    """The leader a freezes at 0 s, and b leads from 2 s. The balancer chooses any of the three nodes."""
+    search, choice, now = welcomed(session), random.Random(seed), 1.2
+    search._random = choice
+    search.suspect(session, now)
+    while now < 60:
+        if not (route := search.next(now)):
+            now = search.due
+        elif route.entry != BALANCER.address:
+            now += seconds_until_timeout(search, route) if members_drop_packets else 0
+        elif DIRECT[0].address in (entry := choice.choice(DIRECT).address, route.address):
+            now += seconds_until_timeout(search, route)
+        elif now > 2 and (route.address if route.relay else entry) == "b:1":
+            break
+        else:
+            search.redirected(route, pb.NotLeader(leader_address="b:1" if now > 2 else "a:1", relays=True))
+    return now
+
+
+@pytest.mark.parametrize("session", [BALANCER, RELAYED[0]])
+@pytest.mark.parametrize("members_drop_packets", [False, True])
+def test_search_passes_a_frozen_leader_behind_a_balancer(session, members_drop_packets):
+    times = sorted(seconds_past_a_frozen_leader(session, members_drop_packets, seed) for seed in range(500))
+    assert times[494] < 8
+
+
+def test_search_relays_to_a_silent_leader_only_after_a_report():
+    search = welcomed(RELAYED[0])
+    search.suspect(RELAYED[0], 0)
+    assert RELAYED[0] not in [search.next(now) for now in range(2, 20)]
+    search.redirected(BALANCER, pb.NotLeader(leader_address="a:1", relays=True))
+    assert search.next(20) == RELAYED[0]
+
+
+def test_first_search_during_an_election_spends_little_time_on_unreachable_members():
+    search = Search((BALANCER.address,))
+    search.redirected(BALANCER, pb.NotLeader(members=[pb.Member(node=name, address=f"{name}:1") for name in "abc"]))
+    assert sum(seconds_until_timeout(search, route, resumes=False) for route in DIRECT) < 2.5

@@ -4,13 +4,14 @@
 import math
 import time
 from collections import deque
+from types import SimpleNamespace
 
 import pytest
 from commands import acquire, add, counter, number, opened, release
 from nodes import until
 
 from holdfast._core import heartbeat, keeper, pb
-from holdfast._core.session import SessionState
+from holdfast._core.session import Session, SessionState
 from holdfast._core.wire import Route
 from holdfast.errors import SessionLostError
 
@@ -107,3 +108,12 @@ def test_client_returns_unless_a_node_reports_another_leader(connect, endpoints,
     else:
         with pytest.raises(SessionLostError):
             call.result()
+
+
+@pytest.mark.parametrize(("last_answer", "is_dropped"), [(1.4, True), (0.5, False)])
+def test_connection_is_dropped_only_while_the_other_one_answers(last_answer, is_dropped):
+    session, welcome = Session(lambda: None, []), pb.Welcome(ttl_millis=10_000, grace_millis=2_000, sends_notices=True)
+    session.welcomed(welcome, 0)
+    timers = heartbeat.Heartbeat(None, session, SimpleNamespace(route=Route("a:1")), welcome, 0)
+    timers.answered_at = last_answer
+    assert timers.is_dropped(1.6) == is_dropped

@@ -241,6 +241,7 @@ def test_search_repeats_one_slow_attempt_behind_a_balancer_unless_the_leader_was
     search.welcomed(route, pb.Welcome(node="n1", members=[pb.Member(node="n1", address="n1:1")]), 0)
     if was_silent:
         search.suspect(route, 0)
+        route = Route("lb:1")
     for _ in range(1 if was_silent else 2):
         assert search.next(2) == route
         assert search.times_out(route, 4, True, 0)
