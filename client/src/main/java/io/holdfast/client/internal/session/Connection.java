@@ -180,11 +180,17 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
 
     /** Reports the deferred frames, on the thread of the transport. */
     void releaseFrames() {
-        runOnTransport(() -> kept.release(frame -> {
+        runOnTransport(() -> kept.release(this::reportDeferred));
+    }
+
+    private void reportDeferred(ServerFrame frame) {
+        try {
             if (!isOver()) {
                 report(frame);
             }
-        }));
+        } catch (Throwable e) { // as the transport does; the next connection requests the results again
+            onError(e);
+        }
     }
 
     /** Runs a task on the thread of the transport. */

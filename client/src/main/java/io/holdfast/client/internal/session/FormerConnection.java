@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.holdfast.client.internal.session;
 
+import io.holdfast.client.internal.transport.ConnectProgress;
+import io.holdfast.client.internal.transport.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +61,23 @@ final class FormerConnection {
         }
     }
 
-    boolean leadsTo(String address) {
-        return connection != null && connection.route().address().equals(address);
+    /** Handles the failure of an attempt. A node at a limit ends new connections, and counts the former one too. */
+    void attemptFailed(Connection attempt) {
+        Route route = attempt.route();
+        boolean wasAccepted = attempt.progress().step().compareTo(ConnectProgress.Step.HANDSHAKE) >= 0;
+        if (connection != null
+                && (connection.route().equals(route)
+                        || (wasAccepted && connection.route().address().equals(route.address())))) {
+            makeRoom();
+        }
+    }
+
+    /** Closes the connection for the next one, unless the client is about to return to it. */
+    void makeRoom() {
+        Connection silent = silent();
+        if (silent == null || !silent.hasKeptAnswer()) {
+            close("The next connection needs its place");
+        }
     }
 
     /** Closes the connection, if there is one. */

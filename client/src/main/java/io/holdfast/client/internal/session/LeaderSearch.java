@@ -271,9 +271,7 @@ final class LeaderSearch {
             attempts.end(
                     from.address(), channels.failure(status, from.progress().step()));
         }
-        if (former.leadsTo(from.route().address())) {
-            former.close("The next connection may need its place"); // a node at a limit ends new connections
-        }
+        former.attemptFailed(from);
         if (backoff.resetIfLasted(now() - from.helloAt()) && welcomed) {
             againFromHere("It broke");
         } else {

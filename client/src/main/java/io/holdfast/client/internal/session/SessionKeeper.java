@@ -330,7 +330,7 @@ public final class SessionKeeper implements AutoCloseable {
         }
         search.leave("It refused the stream");
         if (refused.getDetail().contains("limits.connections")) {
-            search.former().close("The next connection needs its place");
+            search.former().makeRoom();
         }
         search.seekLater();
     }
