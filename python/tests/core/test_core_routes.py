@@ -88,7 +88,7 @@ def seconds_past_a_frozen_leader(session, members_drop_packets, seed):
 @pytest.mark.parametrize("members_drop_packets", [False, True])
 def test_search_passes_a_frozen_leader_behind_a_balancer(session, members_drop_packets):
     times = sorted(seconds_past_a_frozen_leader(session, members_drop_packets, seed) for seed in range(500))
-    assert times[494] < 8
+    assert times[494] < 9.5, "more than one search in a hundred outlasts the lease of a TTL of 10 s"
 
 
 def test_search_relays_to_a_silent_leader_only_after_a_report():
@@ -103,3 +103,12 @@ def test_first_search_during_an_election_spends_little_time_on_unreachable_membe
     search = Search((BALANCER.address,))
     search.redirected(BALANCER, pb.NotLeader(members=[pb.Member(node=name, address=f"{name}:1") for name in "abc"]))
     assert sum(seconds_until_timeout(search, route, resumes=False) for route in DIRECT) < 2.5
+
+
+def test_search_leaves_a_silent_balancer_alone_once_a_member_answers():
+    search = welcomed(BALANCER)
+    search.suspect(BALANCER, 0)
+    assert search.times_out(search.next(1), 9, True, 0)
+    search.redirected(search.next(2), pb.NotLeader(leader_address="a:1"))
+    assert search.times_out(search.next(3), 9, True, 0)
+    assert search.next(4) == DIRECT[2]

@@ -21,7 +21,7 @@ class Former:
         self._frames: list[pb.ServerFrame] = []  # one notice, and the answers to what is in flight
 
     def keep(self, stream: Stream, heartbeat: Heartbeat | None) -> None:
-        """Takes a connection. It needs its `heartbeat` for a return, which only silence as the reason allows."""
+        """Takes a connection. Without its `heartbeat`, the client does not return to it."""
         self.close()
         self._stream, self._heartbeat = stream, heartbeat
         if heartbeat:
@@ -44,19 +44,27 @@ class Former:
     def take_if_answered(self) -> tuple[Stream, Heartbeat, list[pb.ServerFrame]] | None:
         """Hands the connection back with its unread frames, if one of them is an answer."""
         stream, heartbeat, frames = self._stream, self._heartbeat, self._frames
-        if not (stream and heartbeat and any(each.WhichOneof("frame") in ("keep_alive", "results") for each in frames)):
+        if not (stream and heartbeat and self._has_answer()):
             return None
         self._stream = None
         self.give_up()
         return stream, heartbeat, frames
 
+    def _has_answer(self) -> bool:
+        return any(each.WhichOneof("frame") in ("keep_alive", "results") for each in self._frames)
+
     def give_up(self) -> None:
         """Excludes a return. The connection stays open."""
         self._heartbeat, self._frames = None, []
 
-    def close_if_beside(self, failed: Stream) -> None:
-        """Makes room for the next connection on the same route, because a node at a limit ends new connections."""
-        if self._stream and self._stream.route == failed.route:
+    def attempt_failed(self, attempt: Stream) -> None:
+        """Handles a failure. A node at a limit ends new connections, and counts the former one too."""
+        if self._stream and self._stream.route == attempt.route:
+            self.make_room()
+
+    def make_room(self) -> None:
+        """Closes the connection for the next one, unless the client is about to return to it."""
+        if not self._has_answer():
             self.close()
 
     def close(self) -> None:

@@ -176,7 +176,7 @@ class Keeper:
                 self._ledger.cuts.reason = f"{stream.route}: {stream.failure}"
             elif not stream.wire.is_connected:
                 self.search.refused(stream.route)
-            self._former.close_if_beside(stream)
+            self._former.attempt_failed(stream)
             self._leave(stream.failure)
 
     def _is_in_use(self) -> bool:
@@ -375,7 +375,7 @@ class Keeper:
         was_hello = not self._heartbeat
         self._leave(f"the node refused the session: {refused.detail}")
         if "limits.connections" in refused.detail:  # the node counts the silent connection too
-            self._former.close()
+            self._former.make_room()
         if self.session.id:
             if was_hello and not refused.retry:
                 self._lose(f"the cluster refused to resume it: {refused.detail.rstrip('.')}")

@@ -94,8 +94,9 @@ class Search:
             return None
         repeat, self._repeat = self._repeat, None
         timed_out, self._timed_out = self._timed_out, None
-        if self._past_silence and timed_out not in (None, self._past_silence):  # the others get every second turn
-            return self._past_silence
+        best = self._past_silence
+        if best and timed_out and timed_out != best and (timed_out.address not in self._endpoints or best.relay):
+            return best
         if repeat and repeat[1] == self.timeouts:  # a balancer may have chosen a dead node, and now chooses another
             return repeat[0]
         if repeat and repeat[0] == self._trusted:  # a search of unreachable members would outlast the grace period
@@ -128,6 +129,8 @@ class Search:
         leader is gone, because the grace period may run otherwise. A session in use passes the seconds that are `left`
         of its lease. It also needs a sign of overload, and leaves other attempts as much of the lease as it takes.
         """
+        if ttl > 0:
+            self._connected(route)
         is_detour = route.entry not in self._reached and route.entry not in self._endpoints
         if self._fallback and self.timeouts and is_detour and seconds > _DETOUR_SECONDS:
             self._plan.insert(0, self._fallback)
@@ -144,8 +147,7 @@ class Search:
         may_wait = self._is_leader_gone and not self._has_waited and (left is None or self._seems_overloaded(route))
         most = ttl / 3 if left is None else min(ttl / 3, 3, left)
         longer = most if has_reached_follower and may_wait else 0
-        steps = self.timeouts // _TIMEOUTS_PER_STEP if self._past_silence else self.timeouts
-        if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + steps))):
+        if seconds <= max(longer, distant, min(3, (0.5 if resumes else 1) * (1 + self._steps(route)))):
             return False
         self.timeouts += 1
         self._timed_out = route
@@ -153,6 +155,17 @@ class Search:
         if has_reached_follower and not self._silent:
             self._silent = route
         return True
+
+    def _connected(self, route: Route) -> None:
+        """Prefers the balancer no longer if another address works. It may be sticky, or only an alias of the leader."""
+        if self._past_silence and route.entry != self._past_silence.entry:
+            self._past_silence = None
+
+    def _steps(self, route: Route) -> int:
+        """Returns how far the limit of an attempt has grown."""
+        if not self._past_silence or route.entry != self._past_silence.entry:
+            return self.timeouts
+        return self.timeouts // _TIMEOUTS_PER_STEP + self.timeouts % 2  # the other nodes may be slow
 
     def _seems_overloaded(self, follower: Route) -> bool:
         """Returns whether load explains the silence of a follower better than a failure.
@@ -174,6 +187,7 @@ class Search:
     def redirected(self, source: Route, answer: pb.NotLeader) -> None:
         self.learn(answer.members)
         self._reached.add(source.entry)
+        self._connected(source)
         self._repeat, self._reported = None, answer.leader_address
         is_new = Route(answer.leader_address) in self._followers
         self._is_leader_gone |= is_new or source == self.leader
@@ -224,7 +238,8 @@ class Search:
         self._trusted = self._fallback = None
         if balancer := self.balancer():
             self._past_silence = Route(balancer)
-            self._plan = [each for each in self._plan if not each.relay]  # until a node reports that leader
+            # That leader is tried again after a report, or in the next round.
+            self._plan = [each for each in self._plan if each.address != self._leader_address]
         if len(self.members) > 1 and route.address in self.members.values():
             self._suspect = (route.address, now + _SUSPECT_SECONDS)
 
