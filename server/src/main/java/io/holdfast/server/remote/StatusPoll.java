@@ -124,6 +124,9 @@ final class StatusPoll {
         /** The probe for which a detour waits. */
         private Future<?> recheck = Futures.immediateVoidFuture();
 
+        /** The one connection through the node's own port; null before it. */
+        private MemberRoute.@Nullable Way overOwnPort;
+
         private boolean isSettled;
         private long triedAt = begun;
 
@@ -158,6 +161,7 @@ final class StatusPoll {
             if (isSettled) {
                 return;
             }
+            dropFailedOwnPort();
             Optional<Detour> found =
                     detours.stream().filter(each -> reaches(each.identity())).findFirst();
             boolean hasStatus =
@@ -175,6 +179,16 @@ final class StatusPoll {
                 settle();
             } else {
                 tryAnother(System.nanoTime());
+            }
+        }
+
+        /** That port is only a guess, so its failure says nothing about the relays. */
+        private void dropFailedOwnPort() {
+            MemberRoute.Way own = overOwnPort;
+            if (own != null
+                    && detours.removeIf(
+                            each -> each.way().equals(own) && each.identity().isDone() && !reaches(each.identity()))) {
+                own.connection().close();
             }
         }
 
@@ -225,8 +239,11 @@ final class StatusPoll {
             if (!route.isIdentified() || (way.isRelayed() && detours.size() % 2 == 1)) {
                 return Optional.of(route.again());
             }
-            return (pins && detours.isEmpty() ? Optional.of(way.entry()) : relay.or(route::ownPort))
-                    .map(route::through);
+            if (relay.isEmpty() && overOwnPort == null) {
+                overOwnPort = route.ownPort().map(route::through).orElse(null);
+                return Optional.ofNullable(overOwnPort);
+            }
+            return (pins && detours.isEmpty() ? Optional.of(way.entry()) : relay).map(route::through);
         }
 
         /** Ends the search for another connection. */
