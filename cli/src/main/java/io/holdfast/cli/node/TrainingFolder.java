@@ -3,7 +3,9 @@ package io.holdfast.cli.node;
 
 import io.holdfast.server.raft.FileTrees;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -32,8 +34,8 @@ final class TrainingFolder {
             if (String.valueOf(left.getFileName()).startsWith(PREFIX)) {
                 new TrainingFolder(left, pointer, results).delete();
             }
-        } catch (IOException e) {
-            // The last build has cleaned up, or its files belong to another user.
+        } catch (IOException | InvalidPathException e) {
+            // The last build has cleaned up, its files belong to another user, or a crash has damaged the pointer.
         }
         Path path = Files.createTempDirectory(PREFIX).toAbsolutePath();
         Files.deleteIfExists(pointer);
@@ -50,9 +52,17 @@ final class TrainingFolder {
         return Path.of(result + "." + path.getFileName());
     }
 
+    /** Also deletes the unfinished results of other builds. A conversion can outlast a kill of its parent. */
     void delete() throws IOException {
         for (Path result : results) {
-            Files.deleteIfExists(next(result));
+            Path folder = result.resolveSibling(".");
+            if (Files.isDirectory(folder)) {
+                try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(folder, "*." + PREFIX + "*")) {
+                    for (Path file : unfinished) {
+                        Files.deleteIfExists(file);
+                    }
+                }
+            }
         }
         FileTrees.delete(path);
         Files.deleteIfExists(pointer);

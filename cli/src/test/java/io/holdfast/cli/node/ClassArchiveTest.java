@@ -70,6 +70,16 @@ class ClassArchiveTest {
         assertThat(unfinished).doesNotExist();
     }
 
+    @Test
+    void damagedPointer_doesNotStopATraining() throws IOException {
+        ClassArchive archive = emptyJarArchive();
+        Path pointer = Files.write(Path.of(archive.file() + ".training"), new byte[40]);
+
+        interrupt(archive);
+
+        assertThat(pointer).doesNotExist();
+    }
+
     private ClassArchive emptyJarArchive() throws IOException {
         Path jar = Files.createFile(folder.resolve("holdfast-cli-1.jar"));
         return ClassArchive.of(List.of(jar.toString())).orElseThrow();
