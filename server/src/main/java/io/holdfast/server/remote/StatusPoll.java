@@ -182,7 +182,7 @@ final class StatusPoll {
             }
         }
 
-        /** That port is only a guess, so its failure says nothing about the relays. */
+        /** Forgets a failure at that port. It was only a guess, and says nothing about the relays. */
         private void dropFailedOwnPort() {
             MemberRoute.Way own = overOwnPort;
             if (own != null
