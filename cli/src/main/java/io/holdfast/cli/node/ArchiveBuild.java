@@ -46,7 +46,7 @@ final class ArchiveBuild {
         List<Part> parts = List.of(
                 new Part(archive.file(), "io.holdfast.cli.NodeTraining", true),
                 new Part(archive.ofCommands(), "io.holdfast.cli.CommandTraining", false));
-        Path library = archive.libraries().resolve(Environment.getJniLibraryFileName("rocksdb"));
+        Path library = archive.libraries().resolve(libraryName());
         List<Path> files = List.of(library, archive.ofCommands(), archive.file());
         TrainingFolder temporary = TrainingFolder.create(archive, files);
         Path folder = temporary.path();
@@ -92,6 +92,16 @@ final class ArchiveBuild {
         } catch (IOException e) {
             // The process ends, and its caller has interrupted it. The files are temporary.
         }
+    }
+
+    /** Keeps the interrupt status. RocksDB waits for a process in its first call, and would clear it. */
+    private static String libraryName() {
+        boolean wasInterrupted = Thread.interrupted();
+        String name = Environment.getJniLibraryFileName("rocksdb");
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return name;
     }
 
     private void unpack(Path library, Path target) throws IOException {
