@@ -4,6 +4,7 @@ import pickle
 import random
 import socket
 from contextlib import closing
+from unittest.mock import Mock
 
 import pytest
 from commands import add
@@ -11,8 +12,9 @@ from h2 import config, connection, events, settings
 
 from holdfast import errors
 from holdfast._core import pb
-from holdfast._core.ledger import command_request, nest
+from holdfast._core.ledger import Ledger, command_request, nest
 from holdfast._core.search import Search
+from holdfast._core.session import Session
 from holdfast._core.settings import Settings
 from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
@@ -379,3 +381,19 @@ def test_search_finds_the_leader_at_any_turn_of_a_round_robin(nodes, is_frozen):
         for turn in range(nodes):
             rounds = search_behind_round_robin(nodes, {0, *others}, turn, is_frozen)
             assert rounds < (50 if is_frozen or others else 2), (others, turn)
+
+
+def test_unwanted_grant_is_given_back_before_an_answer_of_its_frame_arrives():
+    session, stream, order = Session(lambda: None, []), Mock(queued=0, written=0), []
+    ledger = Ledger(session, 10)
+    ledger.attach(stream, pb.Welcome(max_in_flight=10, max_frame_bytes=1_000))
+    acquire = session.submit(pb.Command(), waits=True, give_back=lambda *_: order.append("release"))
+    session.submit_query(pb.Query()).add_done_callback(lambda _: order.append("answer"))
+    ledger.take(0)
+    ledger.send(stream)
+    acquire.abandon()
+
+    ledger.receive(stream, pb.Results(results=[{"id": 1, "answer": {}}, {"id": 1, "outcome": {"done": {}}}]))
+    ledger.deliver()
+
+    assert order == ["release", "answer"]

@@ -203,7 +203,7 @@ class Ledger:
 
     def receive(self, stream: Stream, results: pb.Results) -> None:
         """Stores results for `deliver`, and acknowledges the returnable ones. Ignores duplicates."""
-        finished, returnable = [], []
+        finished, answered, returnable = [], [], []
         for result in results.results:
             case, number = result.WhichOneof("result"), result.id
             call = (self._queries if case == "answer" else self._commands).get(number)
@@ -211,7 +211,7 @@ class Ledger:
                 continue
             self._leave_window(call)
             if case == "answer":
-                finished.append((self._queries.pop(number), result.answer))
+                answered.append((self._queries.pop(number), result.answer))
             elif case == "outcome":
                 outcome = result.outcome
                 if not outcome.done.HasField("returnable"):
@@ -225,7 +225,8 @@ class Ledger:
                 finished.append((self._commands.pop(number), outcome))
         if returnable:
             self._acknowledge(stream, returnable)
-        self._results.append((stream.queued if returnable else 0, finished))
+        # The answers of an entry precede its outcomes. But a reader's next call must follow the return of a grant.
+        self._results.append((stream.queued if returnable else 0, finished + answered))
 
     def _acknowledge(self, stream: Stream, sequences: list[int]) -> None:
         self._unconfirmed.extend((each, self._sequence) for each in sequences)
