@@ -141,7 +141,11 @@ public final class RemoteBarrier extends RemoteObject<BarrierInfo> implements Sh
         CompletableFuture<@Nullable BarrierArrival> arriving =
                 executor.awaitAsync(requests.arrive(timeoutNanos).whenWithdrawn(requests::abortInBackground));
         arriving.whenComplete((arrival, error) -> executor.callbacks()
-                .dispatch(() -> complete(result, arrival, error), refusal -> refuse(result, arrival, error, refusal)));
+                .dispatchGrant(
+                        result,
+                        () -> complete(result, arrival, error),
+                        refusal -> refuse(result, arrival, error, refusal),
+                        () -> requests.giveBack(arrival)));
         result.whenComplete((index, error) -> arriving.cancel(false));
         return result;
     }

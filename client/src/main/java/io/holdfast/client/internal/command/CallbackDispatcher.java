@@ -11,6 +11,7 @@ import io.holdfast.client.internal.session.SessionKeeper;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -56,6 +57,24 @@ public final class CallbackDispatcher {
      */
     public void dispatch(Runnable task, Consumer<Throwable> rejected) {
         submit(new Callback(task, rejected), threads);
+    }
+
+    /**
+     * Dispatches a task that passes a grant to a future. If the future ends first, {@code unwanted} runs at once
+     * instead. It cannot wait for the executor, whose threads may wait for the same grant.
+     *
+     * @param unwanted returns the grant; runs on any thread, and must not block
+     */
+    public void dispatchGrant(
+            CompletableFuture<?> future, Runnable task, Consumer<Throwable> rejected, Runnable unwanted) {
+        AtomicBoolean isTaken = new AtomicBoolean();
+        Consumer<Runnable> first = action -> {
+            if (!isTaken.getAndSet(true)) {
+                action.run();
+            }
+        };
+        var _ = future.whenComplete((_, _) -> first.accept(unwanted));
+        dispatch(() -> first.accept(task), rejection -> first.accept(() -> rejected.accept(rejection)));
     }
 
     private void submit(Callback callback, Consumer<Callback> to) {

@@ -132,8 +132,11 @@ record PendingWait<T extends @Nullable Object>(
 
     private CompletableFuture<T> newFuture() {
         CompletableFuture<T> result = new CallFuture<>();
-        pending.onCompletion(completion -> callbacks.dispatch(
-                () -> deliver(completion, result), rejection -> reject(completion, result, rejection)));
+        pending.onCompletion(completion -> callbacks.dispatchGrant(
+                result,
+                () -> deliver(completion, result),
+                rejection -> reject(completion, result, rejection),
+                () -> giveBack(completion)));
         onCompletion(result, () -> session.cancel(pending));
         if (command.hasLocalEnd()) {
             Future<?> giveUp = keeper.schedule(() -> session.cancel(pending), localNanos());

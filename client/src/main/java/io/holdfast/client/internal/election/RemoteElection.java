@@ -129,7 +129,8 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
 
     private <T> void deliver(CommandExecutor via, RemoteLeadership<V> term, T value, CompletableFuture<T> result) {
         via.callbacks()
-                .dispatch(
+                .dispatchGrant(
+                        result,
                         () -> {
                             if (!result.complete(value)) {
                                 term.giveBack();
@@ -138,7 +139,8 @@ public final class RemoteElection<V> extends RemoteObject<ElectionInfo> implemen
                         rejection -> {
                             term.giveBack();
                             result.completeExceptionally(new CallbackRejectedException(rejection));
-                        });
+                        },
+                        term::giveBack);
     }
 
     private WaitCommand<@Nullable RemoteLeadership<V>> campaignCommand(Value value, long timeoutNanos) {

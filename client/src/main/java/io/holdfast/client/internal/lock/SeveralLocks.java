@@ -63,11 +63,14 @@ public final class SeveralLocks {
     }
 
     /** Acquires the locks like {@link #tryLock}, without blocking. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task does not throw
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not throw
     public CompletableFuture<@Nullable LockGroup> tryLockAsync() {
         List<Step<LockHandle>> steps = steps();
         CompletableFuture<@Nullable LockGroup> result = new CallFuture<>();
-        new RemoteTransaction(executor).then(steps).commitAsync().whenComplete((done, error) -> {
+        CompletableFuture<TransactionResult> commit =
+                new RemoteTransaction(executor).then(steps).commitAsync();
+        result.whenComplete((group, error) -> commit.cancel(false));
+        commit.whenComplete((done, error) -> {
             if (error == null) {
                 RemoteLockGroup group = group(steps, done);
                 if (!result.complete(group)) {

@@ -74,6 +74,18 @@ class SeveralLocksTest {
     }
 
     @Test
+    void cancelledTryLockAll_releasesTheLocks_whileTheExecutorIsBusy() {
+        try (HoldfastClient busy = shared.cluster().connect(builder -> builder.callbackExecutor(task -> {}))) {
+            CompletableFuture<LockGroup> unwanted = busy.tryLockAllAsync(List.of(busy.lock(plain.name())));
+            Await.until(plain::isLocked);
+
+            assertThat(unwanted.cancel(false)).isTrue();
+
+            Await.until(() -> !plain.isLocked());
+        }
+    }
+
+    @Test
     void eachForm_usesTheOwnerAndTheLeaseOfEachView() throws Exception {
         SharedRLock ofTask = reentrant.ownedBy(-1);
         List<SharedMutex> views = List.of(ofTask, key.withLease(LONG), last, last);
