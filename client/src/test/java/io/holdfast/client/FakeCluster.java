@@ -87,6 +87,10 @@ public final class FakeCluster implements AutoCloseable {
 
     /** Makes Welcome announce notices, so that the client tests its idle connection. */
     volatile boolean announcesNotices;
+    /** Leaves only the keep-alives on separate streams answered. */
+    volatile boolean ignoresKeepAlivesOnSessions;
+    /** Time in each notice that the leader needs for a keep-alive. */
+    volatile int confirmMillis;
     /** Rest for each idle keep-alive, whatever the session holds. */
     volatile int restMillis;
     /** Deferral in each Welcome. */
@@ -150,7 +154,7 @@ public final class FakeCluster implements AutoCloseable {
     void sendNotices() {
         locked(() -> sessions.values()
                 .forEach(session -> session.tell(ServerFrame.newBuilder()
-                        .setNotice(Notice.newBuilder().addAllMembers(members()))
+                        .setNotice(Notice.newBuilder().addAllMembers(members()).setConfirmMillis(confirmMillis))
                         .build())));
     }
 
@@ -835,7 +839,7 @@ public final class FakeCluster implements AutoCloseable {
                 }
                 case KEEP_ALIVE -> {
                     keepAlivesOnSessions++;
-                    if (!deafToKeepAlives && session != null) {
+                    if (!deafToKeepAlives && !ignoresKeepAlivesOnSessions && session != null) {
                         session.tell(ServerFrame.newBuilder()
                                 .setKeepAlive(KeepAliveAnswer.newBuilder()
                                         .setRestMillis(frame.getKeepAlive().getIdle() ? restMillis : 0)

@@ -25,6 +25,7 @@ class SlowLeaderTest {
     void connect() {
         cluster.ttlMillis = 300_000;
         cluster.graceMillis = 1_000;
+        cluster.announcesNotices = true;
         client = cluster.client().connect();
         counter = client.value("counter", Typecode.INT64, 0L);
     }
@@ -38,8 +39,13 @@ class SlowLeaderTest {
 
     /** Returns when the client has left, and tries the leader. A check for a successor tries only the other nodes. */
     private void fallSilent() throws InterruptedException {
+        IntStream.range(1, 3).forEach(node -> cluster.refuseHellos(node, "The node is busy.", true));
+        fallSilentAtTheLeader();
+    }
+
+    private void fallSilentAtTheLeader() throws InterruptedException {
         int before = cluster.hellosAt(0);
-        IntStream.range(0, 3).forEach(node -> cluster.refuseHellos(node, "The node is busy.", true));
+        cluster.refuseHellos(0, "The node is busy.", true);
         cluster.ignoreKeepAlives(true);
         cluster.await(() -> cluster.hellosAt(0) > before);
     }
@@ -91,6 +97,45 @@ class SlowLeaderTest {
         await().during(Duration.ofSeconds(2)).until(() -> !sum.isDone());
         cluster.refuseHellos(1, "", false);
         assertThat(sum.get()).isEqualTo(1);
+    }
+
+    @Test
+    void client_returnsToAConnectionThatSeemedDropped() throws Exception {
+        cluster.await(() -> cluster.keepAliveStreams() == 1);
+        int before = cluster.hellosAt(0);
+        IntStream.range(0, 3).forEach(node -> cluster.refuseHellos(node, "The node is busy.", true));
+        cluster.ignoresKeepAlivesOnSessions = true;
+        cluster.await(() -> cluster.hellosAt(0) > before);
+
+        cluster.ignoresKeepAlivesOnSessions = false;
+
+        assertThat(counter.addAndGet(1L)).isEqualTo(1);
+    }
+
+    @Test
+    void leaderThatMissedAnAttempt_getsTheNextAfterAPause_inWhichTheFollowersAreAsked() throws Exception {
+        cluster.freeze(0);
+        await().until(() -> cluster.ignoredHellos(0) == 1);
+        int before = cluster.hellos();
+
+        await().until(() -> cluster.ignoredHellos(0) > 1);
+
+        assertThat(cluster.hellos() - before).isBetween(3, 12);
+        cluster.lead(1);
+        assertThat(counter.addAndGet(1L)).isEqualTo(1);
+    }
+
+    /** Checks without pauses would be about 40. */
+    @Test
+    void leaderThatReportsItsDelay_causesFewChecksForASuccessor() throws Exception {
+        cluster.confirmMillis = 2_000;
+        cluster.sendNotices();
+        assertThat(counter.addAndGet(1L)).isEqualTo(1);
+        int before = cluster.hellos();
+
+        fallSilentAtTheLeader();
+
+        assertThat(cluster.hellos() - before).isBetween(2, 15);
     }
 
     /** After 24 failures, each attempt would wait 3 s for a silent node instead of 500 ms. */

@@ -4,6 +4,7 @@ package io.holdfast.client.internal.session;
 import io.holdfast.client.internal.transport.ConnectProgress;
 import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.NotLeader;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class HelloLimits {
     private static final int HANDSHAKES_FACTOR = 3;
 
     private final SessionKeeper keeper;
+    private @Nullable Future<?> timer;
     private boolean isLeaderGone;
 
     /** True after a long wait without an answer. The node may hang, so only a report of a new leader allows another. */
@@ -43,6 +45,29 @@ final class HelloLimits {
 
     HelloLimits(SessionKeeper keeper) {
         this.keeper = keeper;
+    }
+
+    /** Runs {@code timedOut} when the attempt has reached its limit, unless {@link #stop} is called before. */
+    void restart(Connection attempt, int rounds, Runnable timedOut) {
+        stop();
+        timer = keeper.schedule(() -> check(attempt, timedOut), of(attempt, rounds));
+    }
+
+    private void check(Connection attempt, Runnable timedOut) {
+        long now = keeper.options().nanoTime().getAsLong();
+        long further = Math.max(attempt.progress().takeLostNanos(), extend(attempt, now));
+        if (further > 0) {
+            timer = keeper.schedule(() -> check(attempt, timedOut), further);
+        } else {
+            timedOut.run();
+        }
+    }
+
+    void stop() {
+        if (timer != null) {
+            timer.cancel(false);
+            timer = null;
+        }
     }
 
     void welcomed() {
@@ -72,7 +97,7 @@ final class HelloLimits {
     }
 
     /** Returns the limit of an attempt. It grows with the rounds in which no node has answered in time. */
-    static long of(Connection attempt, int rounds) {
+    private static long of(Connection attempt, int rounds) {
         long first = first(attempt.session().lease());
         return Math.min(TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS), first << Math.min(rounds, 3));
     }
@@ -85,7 +110,7 @@ final class HelloLimits {
     }
 
     /** Returns the time until the next check of an attempt that has reached its limit; not positive if it must end. */
-    long extend(Connection attempt, long now) {
+    private long extend(Connection attempt, long now) {
         long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt(), of(attempt, 0))
                 - (now - attempt.helloAt());
         if (left > 0 || !hasReachedFollower(attempt)) {

@@ -8,7 +8,6 @@ import io.holdfast.client.internal.transport.Route;
 import io.holdfast.protocol.v1.NotLeader;
 import io.holdfast.protocol.v1.Notice;
 import io.holdfast.protocol.v1.Welcome;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +36,6 @@ final class LeaderSearch {
     private final HelloLimits limits;
     private final FormerConnection former = new FormerConnection();
     private @Nullable Connection connection;
-    private @Nullable Future<?> attemptTimeout;
     private boolean welcomed;
     /** Time at which the last attempt began, or the next one is due. */
     private long attemptAt;
@@ -84,6 +82,10 @@ final class LeaderSearch {
         }
         attemptAt = now();
         Route route = candidates.next(now());
+        if (former.spares(route, now()) && !keeper.isClosing()) {
+            seekAfter(FormerConnection.WAIT_MILLIS);
+            return;
+        }
         Session session = keeper.current();
         welcomed = false;
         Connection attempt;
@@ -117,15 +119,14 @@ final class LeaderSearch {
 
     private void found() {
         welcomed = true;
-        stopAttemptTimeout();
+        limits.stop();
         attempts.reset();
         limits.welcomed();
     }
 
     private void awaitAnswer(Connection attempt) {
-        stopAttemptTimeout();
         int rounds = backoff.failures() / Math.max(2, 2 * candidates.all().size());
-        attemptTimeout = keeper.schedule(() -> attemptOver(attempt), HelloLimits.of(attempt, rounds));
+        limits.restart(attempt, rounds, () -> timedOut(attempt));
     }
 
     /** Handles a notice of the leader. Before {@code Welcome}, it reports that {@code Hello} waits for the log. */
@@ -136,9 +137,9 @@ final class LeaderSearch {
         }
     }
 
-    /** Checks whether another node has replaced the leader, and moves there if so. */
-    void checkSuccessor() {
-        successor.begin(Hellos.of(keeper), routes(), now());
+    /** Checks whether another node has replaced the leader, and moves there if so; see {@link SuccessorCheck#begin}. */
+    void checkSuccessor(long pauseNanos) {
+        successor.begin(Hellos.of(keeper), routes(), pauseNanos, now());
     }
 
     /** Ends that check, because the leader has answered. */
@@ -177,15 +178,10 @@ final class LeaderSearch {
         seekLater();
     }
 
-    private void attemptOver(Connection attempt) {
-        if (!isCurrent(attempt) || welcomed) {
-            return;
-        }
-        long further = Math.max(attempt.progress().takeLostNanos(), limits.extend(attempt, now()));
-        if (further > 0) {
-            attemptTimeout = keeper.schedule(() -> attemptOver(attempt), further);
-        } else {
+    private void timedOut(Connection attempt) {
+        if (isCurrent(attempt) && !welcomed) {
             LOG.debug("{} does not answer", attempt);
+            former.attemptTimedOut(attempt, now());
             attempts.endUnanswered(attempt.address(), attempt.progress());
             leaveSuspect("It did not answer");
             seekLater();
@@ -211,9 +207,7 @@ final class LeaderSearch {
             return;
         }
         candidates.learn(notLeader.getMembersList());
-        if (routes().isReplacedBy(notLeader.getLeader())) {
-            former.giveUp();
-        }
+        former.reported(notLeader.getLeader(), routes());
         limits.notLeader(from, notLeader);
         String seen = "the node " + ConnectAttempts.leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
@@ -310,6 +304,13 @@ final class LeaderSearch {
         seekAfter(0);
     }
 
+    /** Replaces a connection that receives nothing. It may only wait for a busy thread of the leader. */
+    void leaveDropped() {
+        candidates.returnToLeader();
+        leave("It receives nothing", true);
+        seekAfter(0);
+    }
+
     void seekLater() {
         seekAfter(backoff.afterFailure());
     }
@@ -363,7 +364,7 @@ final class LeaderSearch {
         boolean wasLeader = welcomed;
         connection = null;
         welcomed = false;
-        stopAttemptTimeout();
+        limits.stop();
         successor.end();
         if (left == null) {
             return;
@@ -379,13 +380,6 @@ final class LeaderSearch {
                 candidates.reached(left.route());
             }
             left.abandon(why);
-        }
-    }
-
-    private void stopAttemptTimeout() {
-        if (attemptTimeout != null) {
-            attemptTimeout.cancel(false);
-            attemptTimeout = null;
         }
     }
 

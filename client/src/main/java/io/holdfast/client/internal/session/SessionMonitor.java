@@ -213,11 +213,11 @@ final class SessionMonitor {
         } else if (keepAlives.isDropped(connection, now, resumedAt)
                 && silenceNanos(connection, now) < keepAlives.timers().suspicious()) {
             LOG.info("connection receives nothing, reconnecting address={}", connection.address());
-            search.againFromHere("It receives nothing");
+            search.leaveDropped();
         } else if (restNanos() <= 0) {
             keepAlives.tick(now, resumedAt);
             if (silenceNanos(connection, now) >= keepAlives.timers().suspicious() && isUrgent(session)) {
-                search.checkSuccessor();
+                search.checkSuccessor(keepAlives.timers().confirm());
             } else {
                 search.endCheck();
             }

@@ -36,6 +36,10 @@ final class SuccessorCheck {
     private final Connection.Events answers = new Answers();
     private String leader = "";
     private @Nullable Connection attempt;
+
+    /** Start of the last answered check, if it has named the same leader. */
+    private @Nullable Long confirmedAt;
+
     private int turn = ThreadLocalRandom.current().nextInt(); // spreads the clients over the members
 
     SuccessorCheck(SessionKeeper keeper, Channels channels) {
@@ -43,8 +47,16 @@ final class SuccessorCheck {
         this.channels = channels;
     }
 
-    /** Begins a check at the next member, unless one is in progress. */
-    void begin(Hello resume, ClusterRoutes routes, long now) {
+    /**
+     * Begins a check at the next member, unless one is in progress. The whole fleet of a slow leader checks, so checks
+     * need a pause then.
+     *
+     * @param pauseNanos the least time since a check that has named the same leader
+     */
+    void begin(Hello resume, ClusterRoutes routes, long pauseNanos, long now) {
+        if (confirmedAt != null && now - confirmedAt < pauseNanos) {
+            return;
+        }
         Connection earlier = attempt;
         // Behind a balancer, some routes are silent: those that the client cannot use, or that pass the silent leader.
         if (earlier != null
@@ -112,6 +124,7 @@ final class SuccessorCheck {
         if (isNew && isSilent && !hint.getLeaderAddress().isEmpty()) {
             keeper.search().moveTo(from.route(), hint);
         }
+        confirmedAt = hint.getLeader().equals(leader) ? from.helloAt() : null;
     }
 
     /** Receives the first frame of a check, on the thread of the transport. */

@@ -46,11 +46,11 @@ class SuccessorCheckLimitTest {
                 lease.answered(lease.sending(0), MILLISECONDS.toNanos(roundTrip));
                 SuccessorCheck check = new SuccessorCheck(keeper, channels);
 
-                check.begin(Hello.getDefaultInstance(), routes, 0);
-                check.begin(Hello.getDefaultInstance(), routes, MILLISECONDS.toNanos(limit) - 1);
+                check.begin(Hello.getDefaultInstance(), routes, 0, 0);
+                check.begin(Hello.getDefaultInstance(), routes, 0, MILLISECONDS.toNanos(limit) - 1);
                 assertThat(attempts).containsExactly(new Route("b:1", balancer));
 
-                check.begin(Hello.getDefaultInstance(), routes, MILLISECONDS.toNanos(limit));
+                check.begin(Hello.getDefaultInstance(), routes, 0, MILLISECONDS.toNanos(limit));
                 assertThat(attempts).hasSize(2);
             }
         }
