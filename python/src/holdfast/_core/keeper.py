@@ -257,13 +257,17 @@ class Keeper:
         if self.close_by and (not needed or time.monotonic() > self.close_by):
             self._finished = True
         while needed and not self._finished and not self._stream and (route := self.search.next(now)):
-            self._attempt(route)
+            if self._former.spares(route, now) and not self.close_by:
+                self.search.wait(now)
+            else:
+                self._attempt(route)
 
     def _check(self, stream: Stream, now: float) -> None:
         if not self._heartbeat:
             ttl = self.session.ttl if self.session.id and stream.wire.is_connected and not self.close_by else 0
             left = None if self._was_idle and not self._is_in_use() else self.session.seconds_left
             if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl, left):
+                self._former.attempt_timed_out(stream, now, self.session.seconds_left)
                 self._leave("no answer")
         elif self._heartbeat.is_silent(now):
             self.search.suspect(stream.route, now)
@@ -357,6 +361,7 @@ class Keeper:
         if not self.cluster or answer.cluster in ("", self.cluster):
             if self.session.id and answer.leader not in ("", self.welcome.node):
                 self._former.give_up()
+            self._former.is_reported = bool(answer.leader) and self.search.is_direct()
             self.search.redirected(route, answer)
             self._leave(f"the node does not lead, and names {answer.leader_address or 'no node'} as the leader")
             return
