@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -114,13 +116,15 @@ class SlowLeaderTest {
 
     @Test
     void leaderThatMissedAnAttempt_getsTheNextAfterAPause_inWhichTheFollowersAreAsked() throws Exception {
-        cluster.freeze(0);
-        await().until(() -> cluster.ignoredHellos(0) == 1);
-        int before = cluster.hellos();
+        cluster.await(() -> cluster.keepAliveStreams() == 1);
+        try (ServerSocket port = cluster.freezeHandshakes(0);
+                Socket _ = port.accept()) {
+            int before = cluster.hellos();
 
-        await().until(() -> cluster.ignoredHellos(0) > 1);
+            port.accept().close();
 
-        assertThat(cluster.hellos() - before).isBetween(3, 12);
+            assertThat(cluster.hellos() - before).isBetween(3, 12);
+        }
         cluster.lead(1);
         assertThat(counter.addAndGet(1L)).isEqualTo(1);
     }

@@ -61,7 +61,8 @@ public final class CallbackDispatcher {
 
     /**
      * Dispatches a task that passes a grant to a future. If the future ends first, {@code unwanted} runs at once
-     * instead. It cannot wait for the executor, whose threads may wait for the same grant.
+     * instead. It cannot wait for the executor, whose threads may wait for the same grant. The task must still
+     * return a grant that the future does not accept.
      *
      * @param unwanted returns the grant; runs on any thread, and must not block
      */
@@ -73,7 +74,11 @@ public final class CallbackDispatcher {
                 action.run();
             }
         };
-        var _ = future.whenComplete((_, _) -> first.accept(unwanted));
+        var _ = future.whenComplete((_, _) -> {
+            if (!isTaken.get() && StackSpace.isEnoughToSend()) { // otherwise the task returns the grant
+                first.accept(unwanted);
+            }
+        });
         dispatch(() -> first.accept(task), rejection -> first.accept(() -> rejected.accept(rejection)));
     }
 

@@ -26,6 +26,9 @@ final class FormerConnection {
     /** True if the last answer of another node has named this leader. The network then works up to the cluster. */
     private boolean isReported;
 
+    /** True if an abandoned attempt has sent {@code Hello}. If the leader accepts that, the grace period begins. */
+    private boolean mayBeReplaced;
+
     // Ends of the times without attempts at this leader; null before the first.
     private @Nullable Long directSparedUntil;
     private @Nullable Long relaysSparedUntil;
@@ -39,6 +42,7 @@ final class FormerConnection {
         connection = left;
         awaitsAnswer = isSilent;
         isReported = false;
+        mayBeReplaced = false;
         directSparedUntil = null;
         relaysSparedUntil = null;
         if (isSilent) {
@@ -85,6 +89,9 @@ final class FormerConnection {
      */
     void attemptTimedOut(Connection attempt, long now) {
         Lease lease = attempt.session().lease();
+        if (attempt.progress().step() == ConnectProgress.Step.OPEN) {
+            mayBeReplaced |= isTo(attempt.route());
+        }
         if (lease == null || !wasAccepted(attempt) || !isReportedAt(attempt.route())) {
             return;
         }
@@ -99,15 +106,16 @@ final class FormerConnection {
     /** Returns whether the client waits for the former connection instead of an attempt on that route. */
     boolean spares(Route route, long now) {
         Long until = route.isRelayed() ? relaysSparedUntil : directSparedUntil;
-        return until != null && now - until < 0 && isReportedAt(route);
+        return !mayBeReplaced && until != null && now - until < 0 && isReportedAt(route);
     }
 
     private boolean isReportedAt(Route route) {
+        return isReported && isTo(route);
+    }
+
+    private boolean isTo(Route route) {
         Connection silent = silent();
-        return isReported
-                && silent != null
-                && !silent.hasEnded()
-                && silent.route().address().equals(route.address());
+        return silent != null && !silent.hasEnded() && silent.route().address().equals(route.address());
     }
 
     private static boolean wasAccepted(Connection attempt) {

@@ -83,6 +83,7 @@ final class LeaderSearch {
         attemptAt = now();
         Route route = candidates.next(now());
         if (former.spares(route, now()) && !keeper.isClosing()) {
+            candidates.suspect(route, now());
             seekAfter(FormerConnection.WAIT_MILLIS);
             return;
         }

@@ -76,7 +76,7 @@ class FormerConnectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no leader", "new leader", "end", "next search"})
+    @ValueSource(strings = {"no leader", "new leader", "end", "Hello", "next search"})
     void pause_endsEarly(String reason) {
         timeOut(DIRECT, 0);
 
@@ -84,6 +84,7 @@ class FormerConnectionTest {
             case "no leader" -> report("", DIRECT);
             case "new leader" -> report("n1", DIRECT);
             case "end" -> silent.abandon("It broke");
+            case "Hello" -> former.attemptTimedOut(connection(RELAYED, ConnectProgress.Step.OPEN), 0);
             default -> leaveTheLeader();
         }
 
