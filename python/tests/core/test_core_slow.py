@@ -145,6 +145,8 @@ def test_leader_that_missed_an_attempt_gets_the_next_after_a_pause(connect, endp
         until(lambda: len(attempts) > 1)
         network.seconds = 0
         assert attempts[1] - attempts[0] > 5
+        with frozen.accept()[0] as first, first.makefile("rb") as sent:
+            assert link.keeper.welcome.session.secret not in sent.read()
         until(lambda: link.state is SessionState.CONNECTED)
 
 
@@ -153,7 +155,7 @@ def test_leader_that_missed_an_attempt_gets_the_next_after_a_pause(connect, endp
     [(9, True, True, 5), (3, True, True, 2), (9, False, True, 0), (9, True, False, 0)],
 )
 def test_pause_needs_an_accepted_attempt_and_a_report(lease_left, is_connected, is_reported, pause):
-    former, stream = Former(), Mock(route=Route("leader:1"), wire=Mock(is_connected=is_connected))
+    former, stream = Former(), Mock(route=Route("leader:1"), is_greeted=False, wire=Mock(is_connected=is_connected))
     former.keep(stream, Mock())
     former.is_reported = is_reported
 
@@ -161,5 +163,16 @@ def test_pause_needs_an_accepted_attempt_and_a_report(lease_left, is_connected, 
 
     assert sum(former.spares(stream.route, second + 0.5) for second in range(10)) == pause
     assert not former.spares(Route("follower:1"), 0)
-    former.give_up()
+    former.attempt_timed_out(Mock(route=stream.route, is_greeted=True), 0, lease_left)
     assert not former.spares(stream.route, 0)
+
+
+def test_hello_follows_the_greeting_of_a_silent_leader(link, name, monkeypatch):
+    value, network = counter(link, name), SlowNetwork(link, monkeypatch)
+    network.stall()
+    session = link.session
+
+    monkeypatch.setattr(keeper, "Stream", Stream)
+
+    assert number(link.call(add(value))) == 1
+    assert link.session is session

@@ -313,7 +313,9 @@ class Keeper:
         if hello.HasField("lost_session") and not self.close_by:
             hello.kept_tags.extend(list(self.kept_tags)[:_MAX_KEPT_TAGS])
         self._hello_at, self._attempt_at = time.monotonic(), self._now
-        self._stream.send(pb.ClientFrame(hello=hello).SerializeToString())
+        # An unread Hello would replace the former connection after the attempt has ended.
+        waits = self._former.leads_to(route) and self.search.is_direct()
+        self._stream.send_first(pb.ClientFrame(hello=hello).SerializeToString(), after_greeting=waits)
 
     def _read(self, stream: Stream, frames: list[pb.ServerFrame]) -> None:
         if self._heartbeat:

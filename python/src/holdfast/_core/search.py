@@ -123,8 +123,9 @@ class Search:
         return None
 
     def wait(self, now: float) -> None:
-        """Replaces an attempt by a pause. The attempt would take as long, so no failover is slower."""
-        self.due = now + 0.5
+        """Replaces an attempt by a pause. It counts as a timeout, and takes as long, so no failover is slower."""
+        self.timeouts += 1
+        self.due = now + min(3, 0.5 * self.timeouts)
 
     def _may_lead(self, address: str) -> bool:
         return not self._past_silence and self._reported in ("", address)

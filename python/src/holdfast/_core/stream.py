@@ -52,7 +52,9 @@ class Stream:
         self._outgoing, self._incoming = bytearray(), bytearray()
         self._frames = self._partial = b""  # frames for the next flush; the start of a received frame
         self._unannounced = 0
-        self._greeted = False
+        self.is_greeted = False
+        """Whether the other side has begun HTTP/2."""
+        self._held = b""
         self._connection_room = self._first_room = _FIRST_WINDOW
         self._http = H2Connection()
         self._http.initiate_connection()
@@ -109,6 +111,13 @@ class Stream:
             self._frames += _WHOLE.pack(size << 8, self._id, size - 5) + message
             self._connection_room -= size
             self._used += size
+
+    def send_first(self, message: bytes, after_greeting: bool) -> None:
+        """Queues the first message. If it waits for the greeting, a node that is not reading never receives it."""
+        if after_greeting:
+            self._held = message
+        else:
+            self.send(message)
 
     def flush(self) -> None:
         """Writes as much as flow control and the socket allow. Call it before each poll."""
@@ -191,7 +200,7 @@ class Stream:
                 self._unannounced = 0
         except (OSError, H2Error, DecodeError) as error:
             self._fail(error)
-            if not self._greeted:
+            if not self.is_greeted:
                 self.failure += " (is it a client port, and do both sides agree on TLS? Is limits.connections reached?)"
         return messages
 
@@ -247,7 +256,10 @@ class Stream:
             del incoming[:end]
 
     def _control(self, event: events.Event) -> None:
-        self._greeted = True
+        self.is_greeted = True
+        if self._held:
+            self.send(self._held)
+            self._held = b""
         if isinstance(event, events.ResponseReceived | events.TrailersReceived):
             headers = {name: unquote(value) for name, value in event.headers}
             if b"grpc-status" in headers:
