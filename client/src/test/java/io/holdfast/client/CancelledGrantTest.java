@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.holdfast.client.lock.LockHandle;
 import io.holdfast.client.lock.SharedLock;
 import io.holdfast.protocol.v1.Command;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +61,7 @@ class CancelledGrantTest {
         assertThat(unwanted.cancel(false)).isTrue();
         cluster.delayResults(client, false);
 
-        assertThat(lock.acquire().isHeld()).isTrue();
+        assertThat(lock.tryAcquire(Duration.ofSeconds(10))).isNotNull();
     }
 
     @Test

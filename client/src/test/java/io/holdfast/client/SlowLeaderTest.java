@@ -111,7 +111,7 @@ class SlowLeaderTest {
 
         cluster.ignoresKeepAlivesOnSessions = false;
 
-        assertThat(counter.addAndGet(1L)).isEqualTo(1);
+        assertThat(counter.addAndGetAsync(1L).get()).isEqualTo(1);
     }
 
     @Test
