@@ -74,7 +74,7 @@ class SeveralLocksTest {
     }
 
     @Test
-    void cancelledTryLockAll_releasesTheLocks_whileTheExecutorIsBusy() {
+    void cancelledTryLockAll_releasesTheLocks_whileTheExecutorIsBusy() throws Exception {
         try (HoldfastClient busy = shared.cluster().connect(builder -> builder.callbackExecutor(task -> {}))) {
             CompletableFuture<LockGroup> unwanted = busy.tryLockAllAsync(List.of(busy.lock(plain.name())));
             Await.until(plain::isLocked);
