@@ -2,20 +2,16 @@
 """A real node answers late, and the client can open no new connection. The former one keeps the session."""
 
 import math
-import socket
 import time
 from collections import deque
 from types import SimpleNamespace
-from unittest.mock import Mock
 
 import pytest
 from commands import acquire, add, counter, number, opened, release
 from nodes import until
 
 from holdfast._core import heartbeat, keeper, pb
-from holdfast._core.former import Former
 from holdfast._core.session import Session, SessionState
-from holdfast._core.stream import Stream
 from holdfast._core.wire import Route
 from holdfast.errors import SessionLostError
 
@@ -121,58 +117,3 @@ def test_connection_is_dropped_only_while_the_other_one_answers(last_answer, is_
     timers = heartbeat.Heartbeat(None, session, SimpleNamespace(route=Route("a:1")), welcome, 0)
     timers.answered_at = last_answer
     assert timers.is_dropped(1.6) == is_dropped
-
-
-def test_leader_that_missed_an_attempt_gets_the_next_after_a_pause(connect, endpoints, monkeypatch):
-    link = connect(endpoints, ttl=30)
-    network, attempts = SlowNetwork(link, monkeypatch), []
-    network.stall()
-    leader, serve = link.keeper.search.leader, link.keeper._former.serve
-    with socket.create_server(("127.0.0.1", 0)) as frozen:
-
-        def attempt(settings, route, *rest):
-            attempts.append(time.monotonic())
-            stream = Stream(settings, Route(f"127.0.0.1:{frozen.getsockname()[1]}"), *rest)
-            stream.route = route
-            return stream
-
-        def redirected():
-            link.keeper._former.serve = serve
-            link.keeper._redirected(leader, pb.NotLeader(leader=link.keeper.welcome.node))
-            monkeypatch.setattr(keeper, "Stream", attempt)
-
-        link.keeper._former.serve = redirected
-        until(lambda: len(attempts) > 1)
-        network.seconds = 0
-        assert attempts[1] - attempts[0] > 5
-        with frozen.accept()[0] as first, first.makefile("rb") as sent:
-            assert link.keeper.welcome.session.secret not in sent.read()
-        until(lambda: link.state is SessionState.CONNECTED)
-
-
-@pytest.mark.parametrize(
-    ("lease_left", "is_connected", "is_reported", "pause"),
-    [(9, True, True, 5), (3, True, True, 2), (9, False, True, 0), (9, True, False, 0)],
-)
-def test_pause_needs_an_accepted_attempt_and_a_report(lease_left, is_connected, is_reported, pause):
-    former, stream = Former(), Mock(route=Route("leader:1"), is_greeted=False, wire=Mock(is_connected=is_connected))
-    former.keep(stream, Mock())
-    former.is_reported = is_reported
-
-    former.attempt_timed_out(stream, 0, lease_left)
-
-    assert sum(former.spares(stream.route, second + 0.5) for second in range(10)) == pause
-    assert not former.spares(Route("follower:1"), 0)
-    former.attempt_timed_out(Mock(route=stream.route, is_greeted=True), 0, lease_left)
-    assert not former.spares(stream.route, 0)
-
-
-def test_hello_follows_the_greeting_of_a_silent_leader(link, name, monkeypatch):
-    value, network = counter(link, name), SlowNetwork(link, monkeypatch)
-    network.stall()
-    session = link.session
-
-    monkeypatch.setattr(keeper, "Stream", Stream)
-
-    assert number(link.call(add(value))) == 1
-    assert link.session is session

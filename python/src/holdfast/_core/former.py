@@ -6,9 +6,6 @@ from __future__ import annotations
 from holdfast._core import pb
 from holdfast._core.heartbeat import Heartbeat
 from holdfast._core.stream import Stream
-from holdfast._core.wire import Route
-
-_MOST_SPARED_SECONDS = 5.0
 
 
 class Former:
@@ -22,16 +19,11 @@ class Former:
         self._stream: Stream | None = None
         self._heartbeat: Heartbeat | None = None  # set while the client may return
         self._frames: list[pb.ServerFrame] = []  # one notice, and the answers to what is in flight
-        self.is_reported = False
-        """Whether the session's route is direct, and the last answer of another node has named this leader."""
-        self._spared_until = 0.0
-        self._may_be_replaced = False  # if the leader accepts an abandoned Hello, the grace period begins
 
     def keep(self, stream: Stream, heartbeat: Heartbeat | None) -> None:
         """Takes a connection. Without its `heartbeat`, the client does not return to it."""
         self.close()
         self._stream, self._heartbeat = stream, heartbeat
-        self.is_reported, self._spared_until, self._may_be_replaced = False, 0.0, False
         if heartbeat:
             heartbeat.use()  # later keep-alives end a rest on the leader
 
@@ -69,25 +61,6 @@ class Former:
         """Handles a failure. A node at a limit ends new connections, and counts the former one too."""
         if self._stream and self._stream.route == attempt.route:
             self.make_room()
-
-    def attempt_timed_out(self, attempt: Stream, now: float, lease_left: float) -> None:
-        """Handles an attempt without an answer.
-
-        If the leader has accepted its TCP connection, it is slow on new connections too, and further attempts would
-        only add to its load. The former connection may still be dead, so a third of the lease remains for them.
-        """
-        if self.leads_to(attempt.route) and attempt.is_greeted:
-            self._may_be_replaced = True
-        elif self.leads_to(attempt.route) and attempt.wire.is_connected and self.is_reported:
-            self._spared_until = now + min(_MOST_SPARED_SECONDS, lease_left * 2 / 3)
-
-    def spares(self, route: Route, now: float) -> bool:
-        """Returns whether the client waits for the former connection instead of an attempt on that route."""
-        return now < self._spared_until and self.is_reported and not self._may_be_replaced and self.leads_to(route)
-
-    def leads_to(self, route: Route) -> bool:
-        """Returns whether the client may return to a connection on that route."""
-        return bool(self._heartbeat and self._stream and self._stream.route == route)
 
     def make_room(self) -> None:
         """Closes the connection for the next one, unless the client is about to return to it."""

@@ -257,17 +257,13 @@ class Keeper:
         if self.close_by and (not needed or time.monotonic() > self.close_by):
             self._finished = True
         while needed and not self._finished and not self._stream and (route := self.search.next(now)):
-            if self._former.spares(route, now) and not self.close_by:
-                self.search.wait(now)
-            else:
-                self._attempt(route)
+            self._attempt(route)
 
     def _check(self, stream: Stream, now: float) -> None:
         if not self._heartbeat:
             ttl = self.session.ttl if self.session.id and stream.wire.is_connected and not self.close_by else 0
             left = None if self._was_idle and not self._is_in_use() else self.session.seconds_left
             if self.search.times_out(stream.route, now - self._attempt_at, bool(self.session.id), ttl, left):
-                self._former.attempt_timed_out(stream, now, self.session.seconds_left)
                 self._leave("no answer")
         elif self._heartbeat.is_silent(now):
             self.search.suspect(stream.route, now)
@@ -313,9 +309,7 @@ class Keeper:
         if hello.HasField("lost_session") and not self.close_by:
             hello.kept_tags.extend(list(self.kept_tags)[:_MAX_KEPT_TAGS])
         self._hello_at, self._attempt_at = time.monotonic(), self._now
-        # An unread Hello would replace the former connection after the attempt has ended.
-        waits = self._former.leads_to(route) and self.search.is_direct()
-        self._stream.send_first(pb.ClientFrame(hello=hello).SerializeToString(), after_greeting=waits)
+        self._stream.send(pb.ClientFrame(hello=hello).SerializeToString())
 
     def _read(self, stream: Stream, frames: list[pb.ServerFrame]) -> None:
         if self._heartbeat:
@@ -363,7 +357,6 @@ class Keeper:
         if not self.cluster or answer.cluster in ("", self.cluster):
             if self.session.id and answer.leader not in ("", self.welcome.node):
                 self._former.give_up()
-            self._former.is_reported = bool(answer.leader) and self.search.is_direct()
             self.search.redirected(route, answer)
             self._leave(f"the node does not lead, and names {answer.leader_address or 'no node'} as the leader")
             return

@@ -70,10 +70,6 @@ class Search:
         leader = self.leader
         return leader.entry if leader and leader.entry not in self.members.values() else ""
 
-    def is_direct(self) -> bool:
-        """Returns whether the last Welcome came from the leader's own address."""
-        return self.leader == Route(self._leader_address)
-
     def for_reads(self) -> list[Route]:
         """Returns the routes over which stale reads are spread. Behind a balancer, members may be unreachable."""
         balancer = self.balancer()
@@ -121,11 +117,6 @@ class Search:
         self._pause = min(0.5, 2 * self._pause + 0.02)
         self.due = now + self._pause * self._random.uniform(0.5, 1)
         return None
-
-    def wait(self, now: float) -> None:
-        """Replaces an attempt by a pause. It counts as a timeout, and takes as long, so no failover is slower."""
-        self.timeouts += 1
-        self.due = now + min(3, 0.5 * self.timeouts)
 
     def _may_lead(self, address: str) -> bool:
         return not self._past_silence and self._reported in ("", address)
@@ -224,15 +215,16 @@ class Search:
         self._is_outside = (self._is_outside or has_failed) and self._reached.isdisjoint(self.members.values())
         self._needs_relay = bool(route.relay) and (self._needs_relay or self._is_outside or has_failed or not is_return)
         self.leader, self._relays = route, welcome.relays
+        is_direct = route == Route(self._leader_address)
         # With equal logs, the smallest peer id is elected.
         followers = sorted((node + "~", address) for node, address in self.members.items() if node != welcome.node)
-        self._followers = [Route(address) for _, address in followers if self.is_direct()]
+        self._followers = [Route(address) for _, address in followers if is_direct]
         self.end(now)
 
     def end(self, now: float) -> None:
         """Prepares the next search, because the client uses the route of the last Welcome."""
         self._trusted, self._reported, self._repeat = self.leader, "", None
-        self._fallback = None if self.is_direct() else self.leader
+        self._fallback = None if self.leader == Route(self._leader_address) else self.leader
         self._plan, self._tried, self._skipped = self.routes(), set(), set()
         self._plan[1:1] = self._followers[:1]
         self._is_leader_gone = self._has_waited = False

@@ -52,9 +52,7 @@ class Stream:
         self._outgoing, self._incoming = bytearray(), bytearray()
         self._frames = self._partial = b""  # frames for the next flush; the start of a received frame
         self._unannounced = 0
-        self.is_greeted = False
-        """Whether the other side has begun HTTP/2."""
-        self._held = b""
+        self._greeted = False
         self._connection_room = self._first_room = _FIRST_WINDOW
         self._http = H2Connection()
         self._http.initiate_connection()
@@ -111,13 +109,6 @@ class Stream:
             self._frames += _WHOLE.pack(size << 8, self._id, size - 5) + message
             self._connection_room -= size
             self._used += size
-
-    def send_first(self, message: bytes, after_greeting: bool) -> None:
-        """Queues the first message. If it waits for the greeting, a node that is not reading never receives it."""
-        if after_greeting:
-            self._held = message
-        else:
-            self.send(message)
 
     def flush(self) -> None:
         """Writes as much as flow control and the socket allow. Call it before each poll."""
@@ -200,7 +191,7 @@ class Stream:
                 self._unannounced = 0
         except (OSError, H2Error, DecodeError) as error:
             self._fail(error)
-            if not self.is_greeted:
+            if not self._greeted:
                 self.failure += " (is it a client port, and do both sides agree on TLS? Is limits.connections reached?)"
         return messages
 
@@ -256,10 +247,7 @@ class Stream:
             del incoming[:end]
 
     def _control(self, event: events.Event) -> None:
-        self.is_greeted = True
-        if self._held:
-            self.send(self._held)
-            self._held = b""
+        self._greeted = True
         if isinstance(event, events.ResponseReceived | events.TrailersReceived):
             headers = {name: unquote(value) for name, value in event.headers}
             if b"grpc-status" in headers:

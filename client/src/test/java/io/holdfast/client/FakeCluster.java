@@ -35,10 +35,8 @@ import io.holdfast.protocol.v1.StreamRefused;
 import io.holdfast.protocol.v1.Welcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -59,7 +57,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,15 +165,6 @@ public final class FakeCluster implements AutoCloseable {
     /** Freezes a node like SIGSTOP: its connections stay open, but it does not answer. */
     public void freeze(int node) {
         locked(() -> nodes.get(node).frozen = true);
-    }
-
-    /** Freezes a node, and gives its port to the returned socket, so that new connections get no handshake. */
-    ServerSocket freezeHandshakes(int node) {
-        freeze(node);
-        nodes.get(node).server.shutdown();
-        return Awaitility.await()
-                .ignoreException(BindException.class)
-                .until(() -> new ServerSocket(nodes.get(node).port, 50, InetAddress.getLoopbackAddress()), _ -> true);
     }
 
     /** Returns the number of Hellos that a node has received while it was frozen. */

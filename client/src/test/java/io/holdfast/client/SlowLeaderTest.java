@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.value.SharedValue;
 import io.holdfast.client.value.Typecode;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -112,21 +110,6 @@ class SlowLeaderTest {
         cluster.ignoresKeepAlivesOnSessions = false;
 
         assertThat(counter.addAndGetAsync(1L).get()).isEqualTo(1);
-    }
-
-    @Test
-    void leaderThatMissedAnAttempt_getsTheNextAfterAPause_inWhichTheFollowersAreAsked() throws Exception {
-        cluster.await(() -> cluster.keepAliveStreams() == 1);
-        try (ServerSocket port = cluster.freezeHandshakes(0);
-                Socket _ = port.accept()) {
-            int before = cluster.hellos();
-
-            port.accept().close();
-
-            assertThat(cluster.hellos() - before).isBetween(3, 12);
-        }
-        cluster.lead(1);
-        assertThat(counter.addAndGet(1L)).isEqualTo(1);
     }
 
     /** Checks without pauses would be about 40. */

@@ -56,7 +56,8 @@ public interface SharedBarrier extends SharedObject {
      * Waits like {@link #await()}, without blocking.
      *
      * <p>The action runs on the client's callback executor. The future fails with the exceptions that {@code await}
-     * throws. Cancelling the future before all parties have arrived breaks the barrier.
+     * throws. Cancelling the future breaks the barrier if a party is still missing, or if this party must run the
+     * action and has not begun it.
      */
     CompletableFuture<Integer> awaitAsync();
 

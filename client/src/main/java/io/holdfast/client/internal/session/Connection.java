@@ -178,10 +178,6 @@ final class Connection extends NodeStream<ClientFrame, ServerFrame> {
         return kept.hasAnswer() && !isOver();
     }
 
-    boolean hasEnded() {
-        return isOver();
-    }
-
     /** Reports the deferred frames, on the thread of the transport. */
     void releaseFrames() {
         runOnTransport(() -> kept.release(this::reportDeferred));

@@ -82,11 +82,6 @@ final class LeaderSearch {
         }
         attemptAt = now();
         Route route = candidates.next(now());
-        if (former.spares(route, now()) && !keeper.isClosing()) {
-            candidates.suspect(route, now());
-            seekAfter(FormerConnection.WAIT_MILLIS);
-            return;
-        }
         Session session = keeper.current();
         welcomed = false;
         Connection attempt;
@@ -182,7 +177,6 @@ final class LeaderSearch {
     private void timedOut(Connection attempt) {
         if (isCurrent(attempt) && !welcomed) {
             LOG.debug("{} does not answer", attempt);
-            former.attemptTimedOut(attempt, now());
             attempts.endUnanswered(attempt.address(), attempt.progress());
             leaveSuspect("It did not answer");
             seekLater();
@@ -208,7 +202,9 @@ final class LeaderSearch {
             return;
         }
         candidates.learn(notLeader.getMembersList());
-        former.reported(notLeader.getLeader(), routes());
+        if (routes().isReplacedBy(notLeader.getLeader())) {
+            former.giveUp();
+        }
         limits.notLeader(from, notLeader);
         String seen = "the node " + ConnectAttempts.leaderText(notLeader);
         attempts.end(from.address(), seen, notLeader.getCluster(), notLeader.getLeaderAddress());
