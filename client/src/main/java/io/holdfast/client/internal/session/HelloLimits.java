@@ -27,7 +27,7 @@ final class HelloLimits {
     /** Round trips that the first limit allows. The first bytes arrive after two. */
     private static final int ROUND_TRIPS = 3;
 
-    /** Factor up to which received bytes prolong the first limit. A node that does not read still sends pings. */
+    /** Factor up to which received bytes prolong a limit. A node that does not read still sends pings. */
     private static final int HANDSHAKES_FACTOR = 3;
 
     private final SessionKeeper keeper;
@@ -50,14 +50,15 @@ final class HelloLimits {
     /** Runs {@code timedOut} when the attempt has reached its limit, unless {@link #stop} is called before. */
     void restart(Connection attempt, int rounds, Runnable timedOut) {
         stop();
-        timer = keeper.schedule(() -> check(attempt, timedOut), of(attempt, rounds));
+        long limit = of(attempt, rounds);
+        timer = keeper.schedule(() -> check(attempt, limit, timedOut), limit);
     }
 
-    private void check(Connection attempt, Runnable timedOut) {
+    private void check(Connection attempt, long limit, Runnable timedOut) {
         long now = keeper.options().nanoTime().getAsLong();
-        long further = Math.max(attempt.progress().takeLostNanos(), extend(attempt, now));
+        long further = Math.max(attempt.progress().takeLostNanos(), extend(attempt, limit, now));
         if (further > 0) {
-            timer = keeper.schedule(() -> check(attempt, timedOut), further);
+            timer = keeper.schedule(() -> check(attempt, limit, timedOut), further);
         } else {
             timedOut.run();
         }
@@ -110,9 +111,8 @@ final class HelloLimits {
     }
 
     /** Returns the time until the next check of an attempt that has reached its limit; not positive if it must end. */
-    private long extend(Connection attempt, long now) {
-        long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt(), of(attempt, 0))
-                - (now - attempt.helloAt());
+    private long extend(Connection attempt, long limit, long now) {
+        long left = afterBytes(attempt.progress().lastBytesAt() - attempt.helloAt(), limit) - (now - attempt.helloAt());
         if (left > 0 || !hasReachedFollower(attempt)) {
             return left;
         }
@@ -127,8 +127,9 @@ final class HelloLimits {
      * Returns the limit of an attempt that has received its last bytes at that age; 0 if it has received none. A relay,
      * TLS and the offer each take a round trip, and a new attempt would repeat them.
      */
-    static long afterBytes(long age, long firstLimit) {
-        return age > 0 ? Math.min(age + firstLimit, HANDSHAKES_FACTOR * firstLimit) : 0;
+    static long afterBytes(long age, long limit) {
+        long most = Math.min(HANDSHAKES_FACTOR * limit, TimeUnit.MILLISECONDS.toNanos(MOST_MILLIS));
+        return age > 0 ? Math.min(age + limit, most) : 0;
     }
 
     private long extendForFleet(Connection attempt, long now) {

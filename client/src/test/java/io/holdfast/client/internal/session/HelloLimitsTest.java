@@ -46,6 +46,12 @@ class HelloLimitsTest {
                 .isEqualTo(MILLISECONDS.toNanos(3_000));
     }
 
+    @Test
+    void grownLimit_isProlongedUpToThreeSeconds() {
+        assertThat(HelloLimits.afterBytes(MILLISECONDS.toNanos(1_500), MILLISECONDS.toNanos(2_000)))
+                .isEqualTo(MILLISECONDS.toNanos(3_000));
+    }
+
     @ParameterizedTest
     @CsvSource({"-1, 0", "0, 0", "2, 502", "700, 1200", "1400, 1500", "60000, 1500"})
     void receivedBytes_prolongAnAttempt_upToABound(long ageMillis, long limitMillis) {
