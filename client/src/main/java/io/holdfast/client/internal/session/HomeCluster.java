@@ -15,6 +15,7 @@ import java.util.function.LongFunction;
 public final class HomeCluster {
     private volatile String id = "";
     private volatile String successor = "";
+    private volatile boolean hasWelcomed;
 
     /** Reason why the leader has refused the credentials since the last session; empty if it has not. */
     private volatile String unauthenticated = "";
@@ -31,6 +32,17 @@ public final class HomeCluster {
         }
         successor = "";
         unauthenticated = "";
+        hasWelcomed = true;
+    }
+
+    /** Returns the exception for the connect timeout of the first session. */
+    RuntimeException connectTimedOut(ConnectAttempts attempts, long waitedNanos) {
+        LongFunction<RuntimeException> unavailable = unavailable(attempts); // first, because Welcome clears them
+        return hasWelcomed
+                ? new ClusterUnavailableException("The cluster opened a session, but it was not ready within "
+                        + Timeouts.words(waitedNanos) + ". Nothing was sent. Check whether this process or the "
+                        + "cluster is overloaded, or raise the connect timeout.")
+                : unavailable.apply(waitedNanos);
     }
 
     /** Records that the leader has refused the credentials, and returns the exception for calls. */

@@ -100,7 +100,7 @@ public final class SessionKeeper implements AutoCloseable {
         try {
             firstOpened.get(Timeouts.nanos(options.connectTimeout()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw cluster.unavailable(attempts).apply(now() - begun);
+            throw cluster.connectTimedOut(attempts, now() - begun);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         }
@@ -371,7 +371,8 @@ public final class SessionKeeper implements AutoCloseable {
         if (session.key() != null) {
             lose("the cluster " + other + " has replaced its cluster " + cluster.id() + ".");
         }
-        session.refuse(() -> cluster.unavailable(attempts).apply(0));
+        var failure = cluster.unavailable(attempts); // now, because a later Welcome clears the reason
+        session.refuse(() -> failure.apply(0));
         monitor.check(); // fails the calls that already wait
     }
 

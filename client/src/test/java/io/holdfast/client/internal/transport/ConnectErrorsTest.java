@@ -17,6 +17,7 @@ import io.holdfast.client.errors.ClusterUnavailableException;
 import io.holdfast.client.internal.concurrent.Callbacks;
 import io.holdfast.client.internal.session.SessionKeeper;
 import io.holdfast.client.internal.session.SessionOptions;
+import io.holdfast.client.internal.session.SessionState;
 import io.holdfast.client.internal.session.SessionStateNotifier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,8 +26,12 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -165,6 +170,33 @@ class ConnectErrorsTest {
             assertThat(client.sessionId()).isPositive();
         }
         assertThat(List.copyOf(log.list)).noneMatch(entry -> entry.getLevel().isGreaterOrEqual(Level.WARN));
+    }
+
+    @Test
+    void sessionThatOpensAtTheTimeout() {
+        Thread caller = Thread.currentThread();
+        AtomicInteger readings = new AtomicInteger(Integer.MIN_VALUE);
+        CompletableFuture<SessionState> opened = new CompletableFuture<>();
+        LongSupplier clock = () -> {
+            if (Thread.currentThread() == caller && readings.incrementAndGet() == 2) { // the timeout has expired
+                cluster.lead(0);
+                opened.orTimeout(20, TimeUnit.SECONDS).join();
+            }
+            return System.nanoTime();
+        };
+        Duration ttl = Duration.ofSeconds(10);
+        var options = new SessionOptions(
+                List.of(cluster.address(0)), "test", "here", ttl, Duration.ofMillis(1), 1_000, clock, Observers.NONE);
+        cluster.lead(-1);
+        try (Callbacks callbacks = new Callbacks("test", null, null);
+                var channels = new NettyChannels("test", Observers.NONE, ChannelSecurity.NONE);
+                SessionKeeper keeper = new SessionKeeper(options, channels, new SessionStateNotifier(callbacks))) {
+            keeper.addListener((now, _) -> opened.complete(now));
+            readings.set(0);
+
+            assertThat(catchThrowableOfType(ClusterUnavailableException.class, keeper::start))
+                    .hasMessageStartingWith("The cluster opened a session, but it was not ready within ");
+        }
     }
 
     @Test
