@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * task              prints
  *                   connected SESSION
  *                   state NOW             whenever the connection's state changes
- *                   failed WHY            after an unexpected error; then it does nothing more
+ *                   failed WHY            after an unexpected error; then it ends
  * lock NAME         acquired TOKEN        once it has the lock; then it keeps it
  *                   held true|false       for every line 'held' on its input: the state of its handle
  * add NAME COUNT    added RESULT          for every addition of 1 to the value, one after the other
@@ -36,8 +36,7 @@ final class ClientProgram {
     public static void main(String[] args) throws InterruptedException {
         ClientProgram program = new ClientProgram();
         // Do this first: the parent process may end before the client is connected.
-        Thread listening = new Thread(program::listen, "stdin");
-        listening.start();
+        Thread listening = Thread.ofPlatform().name("stdin").daemon().start(program::listen);
         HoldfastClient client = ClusterClients.builder(args[0])
                 .clientName(args[1])
                 .ttl(Duration.ofMillis(Long.parseLong(args[2])))

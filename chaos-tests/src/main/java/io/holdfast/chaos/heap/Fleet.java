@@ -37,9 +37,6 @@ final class Fleet {
      */
     private static final Duration HOARDING_PATIENCE = Duration.ofMinutes(10);
 
-    /** Maximum time until the first clients are connected. They get little processor time until the nodes are warm. */
-    private static final Duration START_PATIENCE = Duration.ofMinutes(10);
-
     private static final int BYSTANDERS = 4;
 
     /** Time that no call of a bystander may take. */
@@ -90,7 +87,7 @@ final class Fleet {
     }
 
     private void awaitSessions(ClientProcess process) {
-        Await.answer(START_PATIENCE, () -> ready(process), () -> process.name() + " has no sessions");
+        Await.answer(LoadProgram.CONNECT_TIMEOUT, () -> ready(process), () -> process.name() + " has no sessions");
     }
 
     private void start(Manner manner, int clients) {
@@ -150,17 +147,17 @@ final class Fleet {
     }
 
     private Optional<ClientProcess.Event> ready(ClientProcess process) {
-        requireNodes();
+        requireRunning(process);
         return process.last("ready");
     }
 
     private Optional<Boolean> hoarded(Member hoarders) {
-        requireNodes();
+        requireRunning(hoarders.process());
         return hoarders.process().count("owns ") >= hoarders.clients() ? Optional.of(true) : Optional.empty();
     }
 
     private Optional<Boolean> lostSince(Member frozen, int before) {
-        requireNodes();
+        requireRunning(frozen.process());
         return frozen.process().events().stream()
                         .skip(before)
                         .anyMatch(event -> event.text().startsWith("lost "))
@@ -168,10 +165,17 @@ final class Fleet {
                 : Optional.empty();
     }
 
-    /** Checks that no node has ended by itself, because clients would wait forever then. */
-    private void requireNodes() {
+    /** Checks that all nodes and that process still run. Otherwise the process reports no further event. */
+    private void requireRunning(ClientProcess process) {
         if (!cluster.endedByThemselves().isEmpty()) {
             throw new ClusterFaultException("a node has ended by itself");
+        }
+        requireAlive(process);
+    }
+
+    private static void requireAlive(ClientProcess process) {
+        if (!process.isAlive()) {
+            throw new ClusterFaultException("the client process " + process.name() + " ended by itself");
         }
     }
 
@@ -179,10 +183,7 @@ final class Fleet {
         List<Member> some =
                 running.stream().filter(member -> member.manner() == manner).toList();
         Member member = some.get(random.nextInt(some.size()));
-        if (!member.process().isAlive()) {
-            throw new ClusterFaultException(
-                    "the client process " + member.process().name() + " ended by itself");
-        }
+        requireAlive(member.process());
         return member;
     }
 

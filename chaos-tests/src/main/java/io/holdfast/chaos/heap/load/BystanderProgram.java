@@ -75,7 +75,7 @@ public final class BystanderProgram {
             timed("get", () -> require(dict.get("key"), number));
         };
         round.accept(0); // a bystander sends nothing while it loads classes, which would look like a gap of the leader
-        new Thread(() -> repeat(name, round), name).start();
+        Thread.ofPlatform().name(name).daemon().start(() -> repeat(name, round));
     }
 
     private static void repeat(String name, LongConsumer round) {

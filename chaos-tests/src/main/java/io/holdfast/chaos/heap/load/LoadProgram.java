@@ -25,7 +25,9 @@ import java.util.concurrent.TimeUnit;
  * </pre>
  */
 public final class LoadProgram {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(2);
+    /** Maximum time until a process has its sessions. At the lowest priority, even its start can take minutes. */
+    public static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(10);
+
     private static final long REPORT_MILLIS = 2_000;
 
     private final Tally tally = new Tally();
@@ -89,10 +91,12 @@ public final class LoadProgram {
         return client;
     }
 
-    /** Halts this process at the end of its standard input, whose other end closes with the parent process. */
+    /**
+     * Halts this process at the end of its standard input, whose other end closes with the parent process. The thread
+     * is a daemon, so a failed start ends the process.
+     */
     static void haltWithParent() {
-        Thread watch = new Thread(LoadProgram::awaitEndOfInput, "stdin");
-        watch.start();
+        Thread.ofPlatform().name("stdin").daemon().start(LoadProgram::awaitEndOfInput);
     }
 
     private static void awaitEndOfInput() {
